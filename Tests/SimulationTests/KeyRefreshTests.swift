@@ -2,7 +2,7 @@ import PBFT
 import Simulation
 import Testing
 
-@Suite struct `Replicas replace their MAC keys` {
+@Suite struct `MAC key refresh` {
   private var history: History
   private var events: [TraceEvent] = []
 
@@ -29,7 +29,7 @@ import Testing
 
   private let write = Command.request(alice, .append(key: "x", value: "a"))
 
-  @Test mutating func `ten seconds after their first use, and then the cluster rests`() throws {
+  @Test mutating func `replicas refresh their keys ten seconds after first use and then stay idle`() throws {
     try perform(.run(.seconds(30)), write, .run(.seconds(9)))
     #expect(counters == [0, 0, 0, 0])
     try perform(.run(.seconds(60)))
@@ -47,7 +47,7 @@ import Testing
     #expect(history.world.replicas.allSatisfy { $0.view == v0 })
   }
 
-  @Test mutating func `a restarted replica counts on, and learns the keys that it missed`() throws {
+  @Test mutating func `a restarted replica continues its key counter and learns the keys that it missed`() throws {
     try perform(
       .fire(.replica(r3), .keyRefresh), .run(.seconds(1)), .crash(r3), write, .run(.seconds(15)),
       .restart(r3), .run(.seconds(5)))
@@ -55,7 +55,7 @@ import Testing
     #expect(history.world.holds(.executed(1, by: r3)))
   }
 
-  @Test mutating func `requests go on while the key numbers wrap round`() throws {
+  @Test mutating func `requests keep executing when key numbers wrap around`() throws {
     try perform(.load(every: .milliseconds(900)), .run(.seconds(200)), .load(every: nil))
     try perform(.run(.seconds(30)))
     #expect(counters.allSatisfy { $0 > Authenticator.keyCount })

@@ -2,8 +2,8 @@ import PBFT
 import Simulation
 import Testing
 
-@Suite struct `A state that is wrong or missing (§4.3)` {
-  @Test func `a replica whose memory is corrupted discards its state and fetches the others'`()
+@Suite struct `State transfer for a corrupted or lagging replica (§4.3)` {
+  @Test func `a replica with corrupted state replaces it by state transfer`()
     throws
   {
     var testCluster = TestCluster()
@@ -14,7 +14,7 @@ import Testing
     #expect(testCluster.world.isFaulty(r2))
     try testCluster.request(alice, "b")
     try testCluster.run(until: .stable(SequenceNumber(2), .allCorrect))
-    // R2 said otherwise, alone.
+    // Only R2's CHECKPOINT has a different digest.
     let digests = testCluster.checkpointDigests(at: 2)
     #expect(digests[r2] != digests[r0] && digests[r1] == digests[r0] && digests[r3] == digests[r0])
 
@@ -28,7 +28,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `a corrupted replica that went on executing takes the newest checkpoint there is`()
+  @Test func `a corrupted replica fetches a newer checkpoint if its target has been discarded`()
     throws
   {
     var testCluster = TestCluster()
@@ -51,7 +51,7 @@ import Testing
       try testCluster.run(300)
       #expect(testCluster.replica(r2).transfer?.sequence == SequenceNumber(2))
     }
-    // Nobody has the state of 2 any more.
+    // All other replicas have discarded checkpoint 2.
     #expect([r0, r1, r3].allSatisfy { testCluster.replica($0).low == SequenceNumber(4) })
     try testCluster.heal()
     try testCluster.run(10_000)
@@ -59,7 +59,7 @@ import Testing
     #expect(testCluster.replica(r2).lastExecuted == SequenceNumber(4))
   }
 
-  @Test func `an empty store is corrupted with a bogus key`() throws {
+  @Test func `corrupting an empty store adds a bogus key, which state transfer removes`() throws {
     var testCluster = TestCluster()
     try testCluster.perform(.corruptState(r2))
     #expect(testCluster.replica(r2).state.store["bogus"] == "?")
@@ -69,7 +69,8 @@ import Testing
     #expect(testCluster.replica(r2).state == testCluster.replica(r0).state)
   }
 
-  /// R3 has missed everything up to a stable checkpoint above its H, and hears of it now.
+  /// Returns a cluster in which R3 has just been reconnected after missing a stable checkpoint
+  /// above its high watermark.
   private func leftBehind() throws -> TestCluster {
     var testCluster = TestCluster()
     try testCluster.isolate(r3)
@@ -80,7 +81,7 @@ import Testing
     return testCluster
   }
 
-  /// Runs until R3 asks for a state, and returns whom it asks.
+  /// Runs until R3 starts a state transfer, and returns the transfer's source and checkpoint.
   private func asks(_ testCluster: inout TestCluster) throws -> (
     source: ReplicaID, n: SequenceNumber
   ) {
@@ -90,7 +91,7 @@ import Testing
     return (transfer.source, transfer.sequence)
   }
 
-  @Test func `a state that does not fit the digest is refused, and the next replica asked`()
+  @Test func `fetched state with the wrong digest is rejected, and another replica is asked`()
     throws
   {
     var testCluster = try leftBehind()
@@ -110,7 +111,7 @@ import Testing
   }
 
   @Test
-  func `a replica that crashes before it sends the state is passed over after a resend period`()
+  func `state transfer tries another replica if its source crashes`()
     throws
   {
     var testCluster = try leftBehind()
@@ -124,12 +125,12 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `a slow transfer starts again at the newer checkpoint when the others move on`()
+  @Test func `a slow state transfer restarts at a newer stable checkpoint`()
     throws
   {
     var testCluster = try leftBehind()
     let (source, n) = try asks(&testCluster)
-    // What R3 asks is on its way for very long.
+    // Hold R3's FETCH in the network.
     try testCluster.hold(.fetch, r3, source)
     let asked = try #require(testCluster.world.inFlight.first { $0.message.kind == .fetch })
     for text in ["i", "j", "k", "l", "m", "n"] { try testCluster.request(alice, text) }
@@ -138,14 +139,14 @@ import Testing
     let wanted = testCluster.statesWanted(by: r3)
     #expect(wanted.first == n && (wanted.last ?? .zero) > n)
     #expect(testCluster.replica(r3).state.store["x"]?.hasPrefix("abcdefghijkl") == true)
-    // The old question arrives at last: the state it asks for is gone.
+    // The old FETCH finally arrives, after its checkpoint has been discarded.
     try testCluster.perform(.release(.number(asked.id)))
     try testCluster.run(200)
     #expect(testCluster.dismissals(.dataHeld, by: source) > 0)
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `a forged state for what nobody asked for is a mistake of the person`() throws {
+  @Test func `forging state for a checkpoint that was never requested is a command error`() throws {
     var testCluster = TestCluster()
     #expect(throws: CommandError.self) {
       try testCluster.forge(r0, r3, .dataState(SequenceNumber(2)))
@@ -159,7 +160,7 @@ extension TestCluster {
     world.inFlight.filter { $0.message.kind == .checkpoint && $0.to == .replica(replica) }
   }
 
-  /// What each replica says of the checkpoint at n.
+  /// Returns the digest in each replica's first CHECKPOINT for sequence number `n`.
   fileprivate func checkpointDigests(at n: Int) -> [ReplicaID: Digest] {
     traceEvents.reduce(into: [:]) { digests, traceEvent in
       if case .send(_, .checkpoint(let own), .replica(let sender), _, _) = traceEvent.kind,

@@ -2,20 +2,21 @@ import PBFT
 import Simulation
 import Testing
 
-@Suite struct `Timers that tie, and timers that run out one after another` {
-  /// A primary that is down, a request that every backup has heard of, and so n - 1 timers that are set.
+@Suite struct `Simultaneous and staggered view-change timers` {
+  /// Returns a cluster whose primary has crashed and whose backups all run a view-change timer for
+  /// a pending request.
   private func waiting(_ cluster: Cluster = .four) throws -> TestCluster {
     var testCluster = TestCluster(cluster: cluster, latency: 10...90)
     try testCluster.perform(.crash(r0))
     try testCluster.request(alice, "a")
-    // The client asks everybody after a second.
+    // The client broadcasts its request after one second.
     try testCluster.run(1_200)
     #expect(testCluster.timers.count == cluster.replicaCount - 1)
     return testCluster
   }
 
   @Test(arguments: [4, 7])
-  func `timers that tie run out at the instant of the last, in the order of the replicas`(
+  func `timers spread by zero all fire at the latest deadline, in replica order`(
     replicas: Int
   ) throws {
     let cluster = try #require(Cluster(replicaCount: replicas))
@@ -36,7 +37,7 @@ import Testing
   }
 
   @Test(arguments: [4, 7])
-  func `timers that are spread run out so far apart, and f + 1 make the others join`(
+  func `staggered timers fire at the given interval, and f + 1 timeouts make the rest join`(
     replicas: Int
   ) throws {
     let cluster = try #require(Cluster(replicaCount: replicas))
@@ -47,13 +48,14 @@ import Testing
     for (earlier, later) in zip(after, after.dropFirst()) {
       #expect(later.due.microseconds - earlier.due.microseconds == 300_000)
     }
-    // No timer loses time, and one of them keeps its instant.
+    // No deadline moves earlier, and at least one stays unchanged.
     #expect(zip(before, after).allSatisfy { $0.due <= $1.due })
     #expect(zip(before, after).contains { $0.due == $1.due })
 
     try testCluster.run(until: .accepted(alice))
     try testCluster.run(1_000)
-    // f + 1 time out by themselves; the VIEW-CHANGEs of those reach the others before their own time comes.
+    // The first f + 1 backups time out. Their VIEW-CHANGEs reach the other backups before those
+    // time out.
     let weak = cluster.faultsTolerated + 1
     #expect(testCluster.fired.prefix(weak).map(\.replica) == (1...weak).map { ReplicaID($0) })
     #expect(!testCluster.held(.join).isEmpty)
@@ -61,7 +63,7 @@ import Testing
     try testCluster.expectViewOne(cluster)
   }
 
-  @Test func `what is spread already stays as it is, and is told only where something changes`()
+  @Test func `spreading timers emits events only for timers whose deadline changes`()
     throws
   {
     var testCluster = try waiting()
@@ -80,7 +82,7 @@ import Testing
     #expect(set == [r1, r2].map { .timerSet(.replica($0), .viewChange, for: timers[2].due) })
   }
 
-  @Test func `both copies of a replica are moved to the same instant`() throws {
+  @Test func `spreading timers gives a replica and its twin the same deadline`() throws {
     var testCluster = try waiting()
     try testCluster.perform(.twin(r3, []))
     try testCluster.perform(.spreadTimers(by: .milliseconds(300)))
@@ -95,7 +97,7 @@ import Testing
     }
   }
 
-  @Test func `one timer alone can neither tie nor be spread`() throws {
+  @Test func `spreading timers is rejected unless at least two are running`() throws {
     var testCluster = TestCluster(latency: 10...90)
     #expect(
       testCluster.refusal(.spreadTimers(by: .seconds(0)))?.reason
@@ -116,7 +118,7 @@ import Testing
         == "only R3's view-change timer is running")
   }
 
-  @Test func `the same commands give the same world, and going back undoes it`() throws {
+  @Test func `spreading timers is deterministic and is undone by seeking back`() throws {
     var one = try waiting()
     let step = one.history.step
     let before = one.world
@@ -135,7 +137,7 @@ import Testing
 }
 
 extension TestCluster {
-  /// The view-change timers that are set, by replica.
+  /// The running view-change timers, sorted by replica.
   fileprivate var timers: [PendingTimer] {
     world.pendingTimers.filter { $0.name == .viewChange }.sorted {
       ("\($0.owner)", $0.isTwin ? 1 : 0) < ("\($1.owner)", $1.isTwin ? 1 : 0)
@@ -162,7 +164,7 @@ extension TestCluster {
     }
   }
 
-  /// Every backup is in view 1 and has executed what was waited for.
+  /// Checks that every backup has entered view 1 and executed alice's request.
   fileprivate func expectViewOne(_ cluster: Cluster) throws {
     #expect(entered(1).count == cluster.replicaCount - 1)
     for replica in cluster.replicas.dropFirst() { #expect(executed(by: replica) == ["1:alice/1"]) }

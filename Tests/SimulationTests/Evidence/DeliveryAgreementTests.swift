@@ -5,8 +5,8 @@ import Testing
 
 @testable import Evidence
 
-@Suite struct `What became of a message` {
-  @Test func `the Message tab, the Ladder tab and the exports agree on every copy`() throws {
+@Suite struct `The delivery status of a message` {
+  @Test func `the Message tab, the Ladder tab and the exports show the same delivery status`() throws {
     var seen: Set<DeliveryStatus.Category> = []
     var laterVerdicts = 0
     for seed: UInt64 in 1...12 {
@@ -29,7 +29,8 @@ import Testing
           #expect(
             export.states(of: copy.id).last?.arrow.fate == outcome.state.latest,
             "seed \(seed), #\(copy.id)")
-          // Looking up one message replays the history, so ordinary copies are sampled.
+          // Looking up a message replays the history, so check only a sample of the ordinary
+          // deliveries.
           guard
             seen.insert(outcome.fate).inserted || outcome.state.laterVerdict != nil
               || copy.id % 40 == 0

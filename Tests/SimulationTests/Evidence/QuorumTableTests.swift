@@ -5,9 +5,9 @@ import SeedSupport
 import Simulation
 import Testing
 
-@Suite struct `The table of who has voted for what at whom` {
+@Suite struct `The quorum table` {
   @Test(arguments: 0..<4)
-  func `every lamp and every tally is what has happened`(_ part: Int) throws {
+  func `every vote status and count in the quorum table matches the trace`(_ part: Int) throws {
     for seed in Seeds.part(part, of: 4, outOf: 24) {
       var storm = RandomQuorumRun(seed)
       for _ in 0..<30 {
@@ -20,7 +20,7 @@ import Testing
     }
   }
 
-  @Test func `what is recollected of votes is what has happened, on every branch`()
+  @Test func `archived votes and message costs match the full trace on every branch`()
     throws
   {
     for seed in Seeds.part(0, of: 1, outOf: 6) {
@@ -45,7 +45,7 @@ import Testing
     }
   }
 
-  /// The cost of each request is a plain count of what was sent.
+  /// Checks each request's tracked cost against a direct count of the messages sent.
   private func check(
     _ spending: MessageCostTracker, _ all: [TraceEvent], _ history: History, _ seed: UInt64
   ) {
@@ -88,7 +88,7 @@ import Testing
   }
 
   @Test(arguments: [4, 7, 13])
-  func `one request without a fault costs what the paper's protocol sends`(_ count: Int) throws {
+  func `a fault-free request costs the number of messages that the paper's protocol sends`(_ count: Int) throws {
     let cluster = try #require(Cluster(replicaCount: count))
     var testCluster = TestCluster(cluster: cluster)
     try testCluster.request(alice, "a")
@@ -101,7 +101,7 @@ import Testing
     #expect(count != 4 || cost.total == 29)
   }
 
-  @Test func `an equivocating primary: each lamp of the classic picture`() throws {
+  @Test func `the quorum table shows the conflicting votes under an equivocating primary`() throws {
     var testCluster = TestCluster()
     try testCluster.perform(
       .equivocate(
@@ -125,7 +125,7 @@ import Testing
     #expect(table.replies.map(\.request) == [request(alice), request(bob)])
   }
 
-  @Test func `below h nothing is left but the proof of the checkpoint`() throws {
+  @Test func `below the low watermark the quorum table shows only the checkpoint certificate`() throws {
     var testCluster = TestCluster()
     for (round, client) in [alice, bob].enumerated() {
       try testCluster.request(client, "\(round)")
@@ -208,13 +208,13 @@ struct RandomQuorumRun {
     for _ in 0..<randomSource.number(1...25) { attempt(.step) }
   }
 
-  /// Back to some moment, and on from there on another branch.
+  /// Seeks back to a random step and starts a new branch there.
   mutating func goBack() {
     history.seek(randomSource.number(0...history.step))
     attempt(.request(ClientID(0), .append(key: "x", value: "b\(randomSource.below(1_000))")))
   }
 
-  /// What is wrong with a table now, or nil.
+  /// A description of the first error in the current quorum tables, or nil if they are correct.
   var complaint: String? {
     let world = history.world
     let all = Array(history.traceEvents(in: 1...max(history.step, 1)).joined())
@@ -233,7 +233,8 @@ struct RandomQuorumRun {
     let own = history.world.replicas[column.replica.index]
     let slot = own.log[table.sequence]
     let blocks = [table.proposals, table.prepares, table.commits]
-    // The tallies are those of the replica's own predicates (§4.2).
+    // The table's counts must equal those that the replica uses for `prepared` and
+    // `committed-local` (§4.2).
     func counted(_ block: QuorumBlock) -> Int {
       block.rows.reduce(0) { sum, row in
         if case .counts(let count) = row.statuses[own.id.index].state { sum + count } else { sum }
@@ -252,7 +253,8 @@ struct RandomQuorumRun {
     {
       return "reaches 2f, and is not prepared"
     }
-    // A faulty replica holds what its honest code has said, not what has left it.
+    // Skip faulty replicas: their logs hold the votes that the honest code produced, not the votes
+    // actually sent.
     guard plain.isPlain(own.id), !history.world.isFaulty(own.id) else { return nil }
     for block in blocks {
       for sender in history.world.cluster.replicas {

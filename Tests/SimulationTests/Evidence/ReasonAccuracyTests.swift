@@ -6,10 +6,11 @@ import SeedSupport
 import Simulation
 import Testing
 
-/// Each link of an explanation is compared with the state of the replicas, without the code that explains.
-@Suite struct `Reasons under reconfiguration, VR and Multi-Paxos` {
+/// Checks each fact in a wait explanation against the replicas' state, independently of the code
+/// that builds explanations.
+@Suite struct `Wait explanations under reconfiguration, VR and Multi-Paxos` {
   @Test(arguments: FaultyCluster.allCases)
-  func `state only what is true`(cluster: FaultyCluster) {
+  func `every fact in a wait explanation is true of the cluster's state`(cluster: FaultyCluster) {
     var topics: Set<Reason.Topic> = []
     // With seed 302 a faulty replica is the first to execute a request.
     for seed in Seeds.part(0, of: 1, outOf: 120) + [302] {

@@ -7,13 +7,14 @@ import SeedSupport
 import Simulation
 import Testing
 
-/// Reasons in random worlds: there always is one, it ends in something that can be done, and doing it helps.
-@Suite struct `Reasons in random runs` {
+/// Checks in random runs that every wait has an explanation, that the explanation suggests a
+/// remedy, and that the remedies end the wait.
+@Suite struct `Wait explanations in random runs` {
   static let parts = 4
   static let count = 96
 
   @Test(arguments: 0..<parts)
-  func `whatever waits and whatever is empty has a reason`(part: Int) {
+  func `every pending request and every unreached phase has an explanation`(part: Int) {
     var asked = 0
     for seed in Seeds.part(part, of: Self.parts, outOf: Self.count) {
       var storm = RandomWalk(seed: seed)
@@ -25,7 +26,7 @@ import Testing
     #expect(asked > 0 || Seeds.chosen != nil)
   }
 
-  @Test func `under reconfiguration there always is a reason, and following it helps`() {
+  @Test func `under reconfiguration, every wait has an explanation whose remedies end it`() {
     var helped = 0
     for seed in Seeds.part(0, of: 1, outOf: 60) {
       var world = FaultyCluster.reconfigured.world(seed: seed)
@@ -42,7 +43,10 @@ import Testing
     #expect(helped > 20 || Seeds.chosen != nil)
   }
 
-  /// Asks for every request that waits and for every cell of the grid; returns how many reasons there were.
+  /// Checks the explanation of every pending request, and of every unreached phase of every slot at
+  /// every replica.
+  ///
+  /// Returns the number of explanations checked.
   private func examine(_ world: World, _ seed: UInt64) -> Int {
     var asked = 0
     let waiting = world.progress()
@@ -84,7 +88,7 @@ import Testing
   }
 
   @Test(arguments: [ReplicationProtocol.vr, .paxos])
-  func `so it is where replicas trust one another, and doing what the chains say helps`(
+  func `in VR and Multi-Paxos, every wait has an explanation whose remedies end it`(
     known: ReplicationProtocol
   ) {
     var helped = 0
@@ -126,13 +130,13 @@ import Testing
   private func size(_ reason: Reason) -> Int { 1 + reason.causes.map(size).reduce(0, +) }
 
   @Test(arguments: 0..<parts)
-  func `doing what the chains say makes the waiting end`(part: Int) {
+  func `applying the suggested remedies completes every correct client's request`(part: Int) {
     var helped = 0
     for seed in Seeds.part(part, of: Self.parts, outOf: Self.count) {
       var storm = RandomWalk(seed: seed)
       storm.injectFaults(rounds: 120)
       var world = storm.world
-      // What a faulty client asks for may never be answered.
+      // A faulty client's request may never be answered.
       let wanted = world.clients.compactMap(\.outstanding).filter { !world.isFaulty($0.client) }
       guard !wanted.isEmpty else { continue }
       helped += 1
@@ -144,7 +148,9 @@ import Testing
     #expect(helped > 0 || Seeds.chosen != nil)
   }
 
-  /// Does what would help, twelve times a replica at most, and lets time pass in between.
+  /// Applies the suggested remedies, advancing time in between, and returns the commands applied.
+  ///
+  /// The limit is twelve commands times the number of replicas.
   private func follow(_ world: inout World, until wanted: [Request]) -> [Command] {
     var done: [Command] = []
     var rounds = 0
@@ -156,13 +162,13 @@ import Testing
       for (index, remedy) in remedies.enumerated()
       where done.count < most && !remedies[..<index].contains(remedy) {
         switch remedy {
-        // Liars go on lying: up to f of them the rest must do without.
+        // Byzantine replicas stay Byzantine, because the cluster must tolerate up to f of them.
         case .run, .honest, .fire: continue
         default: if (try? world.perform(remedy)) != nil { done.append(remedy) }
         }
       }
       if done.count == before, rounds % 8 == 0 {
-        // Time alone has not helped: a timer by hand.
+        // Waiting has not helped, so force a timer to fire.
         for case .fire(let owner, let name) in world.progress().flatMap(\.reason.remedies)
         where done.count < most {
           if (try? world.perform(.fire(owner, name))) != nil {
@@ -173,7 +179,7 @@ import Testing
       }
       _ = try? world.perform(.run(.seconds(5)))
     }
-    // Clients that have asked often wait long before they ask again.
+    // Allow plenty of time, because clients back off after many retries.
     for _ in 0..<10 where !isAnswered(wanted, world) {
       _ = try? world.perform(.run(.seconds(400)))
     }

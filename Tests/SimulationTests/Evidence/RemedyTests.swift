@@ -7,13 +7,13 @@ import SeedSupport
 import Simulation
 import Testing
 
-/// Whoever does what a chain of reasons says finds another chain, or none.
-@Suite struct `Every remedy that is named` {
+/// Applying a remedy that an explanation suggests must change that explanation or end the wait.
+@Suite struct `Suggested remedies` {
   static let parts = 4
   static let count = 64
 
   @Test(arguments: 0..<parts)
-  func `can be done, and changes the chain that names it`(part: Int) {
+  func `every suggested remedy can be applied and changes the explanation`(part: Int) {
     var tried = 0
     for seed in Seeds.part(part, of: Self.parts, outOf: Self.count) {
       var storm = RandomWalk(seed: seed)
@@ -26,7 +26,7 @@ import Testing
   }
 
   @Test(arguments: FaultyCluster.allCases)
-  func `does so under reconfiguration, VR and Multi-Paxos too`(cluster: FaultyCluster) {
+  func `remedies change the explanation under reconfiguration, VR and Multi-Paxos`(cluster: FaultyCluster) {
     // With seed 185 two VR replicas recover at once.
     let tried = (Seeds.part(0, of: 1, outOf: 30) + [185]).reduce(0) {
       $0 + follow(cluster.world(seed: $1), $1)
@@ -53,7 +53,9 @@ import Testing
     return tried
   }
 
-  /// Does each of them in a copy and asks again.
+  /// Applies each remedy to a copy of the simulation and checks that the explanation changes.
+  ///
+  /// Returns the number of remedies.
   private func follow(
     _ remedies: [Command], in world: World, _ question: String, _ seed: UInt64,
     ask: (World) -> Reason?

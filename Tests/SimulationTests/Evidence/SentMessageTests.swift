@@ -5,8 +5,8 @@ import SeedSupport
 import Simulation
 import Testing
 
-@Suite struct `One message with all its copies, followed through the history` {
-  /// A storm done again in a history, with all that happened.
+@Suite struct `Tracing a sent message through the history` {
+  /// Replays a random faulty run into a history, and returns the history with all its events.
   private func storm(_ seed: UInt64, rounds: Int) -> (history: History, traceEvents: [TraceEvent]) {
     var walk = RandomWalk(seed: seed)
     walk.injectFaults(rounds: rounds)
@@ -18,7 +18,7 @@ import Testing
     return (history, all)
   }
 
-  /// All that happened to a copy, found by looking at everything.
+  /// Returns the events of the message copy `id`, found by scanning the whole trace.
   private func plain(_ id: Int, _ all: [TraceEvent]) -> [TraceEvent] {
     var found: [TraceEvent] = []
     var kept: (message: Message, to: Principal, isTwin: Bool)?
@@ -48,7 +48,7 @@ import Testing
   }
 
   @Test(arguments: Seeds.part(0, of: 1, outOf: 12))
-  func `the journey of every copy is what one finds by looking at everything`(_ seed: UInt64) {
+  func `the events of each message copy match a scan of the whole trace`(_ seed: UInt64) {
     var (history, all) = storm(seed, rounds: 60)
     let total = history.world.copiesSent
     for id in stride(from: 1 + Int(seed % 3), through: total, by: max(total / 150, 1)) {
@@ -60,7 +60,7 @@ import Testing
         fail("the journey of #\(id) is \(copy.traceEvents), not \(plain(id, all))", seed)
       }
     }
-    // At a moment of the past only what has happened is known.
+    // After seeking back, only events up to the current step are reported.
     history.seek(history.end / 2)
     let past = all.filter { $0.step <= history.step }
     for id in stride(from: 1, through: history.world.copiesSent, by: max(total / 60, 1)) {
@@ -76,7 +76,7 @@ import Testing
   }
 
   @Test(arguments: Seeds.part(0, of: 1, outOf: 12))
-  func `a message has one copy for each that it was sent to, whatever each is told`(_ seed: UInt64)
+  func `a sent message groups the copies for all its recipients, even if they differ`(_ seed: UInt64)
   {
     let (history, all) = storm(seed, rounds: 50)
     var isFirst: Set<Int> = []
@@ -89,7 +89,7 @@ import Testing
       }
       let own = sending.copies.filter { $0.original == nil }
       if own.contains(where: { $0.sent.kind != message.kind }) { fail("#\(id): other kinds", seed) }
-      // A multicast: the same message left for others at that step, one copy after the other.
+      // The copies of a multicast are sent in the same step and have consecutive IDs.
       var next = id + 1
       for other in all where other.step == traceEvent.step {
         guard case .send(next, message, from, let to, _) = other.kind,
@@ -105,7 +105,7 @@ import Testing
     #expect(!isFirst.isEmpty)
   }
 
-  @Test func `a copy that is held for long is followed over a long history`() throws {
+  @Test func `a message held for thousands of steps is still traced to its delivery`() throws {
     var history = History(Configuration(seed: 5, scheme: .ideal))
     var all: [TraceEvent] = []
     func perform(_ command: Command) throws { all += try history.perform(command) }
@@ -127,12 +127,12 @@ import Testing
       Issue.record("it arrived long after the rest")
       return
     }
-    // One that is altered and arrives, in the middle of a history that goes on.
+    // Look up a message from the middle of the history, with later steps already recorded.
     history.seek(5_000)
     let middle = history.world.copiesSent
     #expect(history.stepOfSending(middle + 1).map { $0 > 5_000 } == true)
     #expect(history.sentMessage(of: middle)?.copy(middle)?.traceEvents.isEmpty == false)
-    // On another branch the same numbers are other copies.
+    // On a new branch, the same IDs refer to different message copies.
     try history.perform(.crash(ReplicaID(3)))
     while history.step < 9_000 { try history.perform(.run(.seconds(2))) }
     let other = Array(history.traceEvents(in: 1...history.end).joined())

@@ -7,16 +7,16 @@ import SeedSupport
 import Simulation
 import Testing
 
-/// Every number in a sentence is worked out once more from what the replicas hold, never by the code that made the
-/// sentence.
-@Suite struct `Every number in a sentence` {
+/// Recomputes the numbers in explanatory sentences from the replicas' state, independently of the
+/// code that writes the sentences.
+@Suite struct `Numbers in explanatory sentences` {
   static let parts = 4
   static let count = 64
 
   private let patterns = Patterns()
 
   @Test(arguments: 0..<parts)
-  func `is that of the plain facts`(part: Int) {
+  func `the numbers in explanatory sentences match the replicas' state`(part: Int) {
     var checked = 0
     for seed in Seeds.part(part, of: Self.parts, outOf: Self.count) {
       var storm = RandomWalk(seed: seed)
@@ -28,7 +28,9 @@ import Testing
     #expect(checked > 500 || Seeds.chosen != nil)
   }
 
-  /// The sentences about the next events, held against the world before each.
+  /// Checks the sentences about the next message arrivals against the state before each arrival.
+  ///
+  /// Returns the number of phrases checked.
   private func findings(after start: World, _ seed: UInt64) -> Int {
     var (world, checked) = (start, 0)
     for _ in 0..<80 {
@@ -45,7 +47,9 @@ import Testing
     return checked
   }
 
-  /// The sentences about everything that waits.
+  /// Checks the sentences that explain pending requests and unreached phases.
+  ///
+  /// Returns the number of phrases checked.
   private func reasons(in world: World, _ seed: UInt64) -> Int {
     let formatter = EventFormatter(digests: world.letters, cluster: world.cluster)
     let claims = StateOracle(world).claims
@@ -91,7 +95,7 @@ private struct PhraseCheck {
   }
 }
 
-/// Regular expressions, each read once: that takes longer than to try it.
+/// A cache of compiled regular expressions, because compiling one takes longer than matching it.
 private final class Patterns {
   private var known: [String: Regex<AnyRegexOutput>] = [:]
 
@@ -104,7 +108,7 @@ private final class Patterns {
   }
 }
 
-/// The phrase checks for one message at its arrival.
+/// The checks for the numbers in the sentence that describes a message's arrival.
 private struct ArrivalOracle {
   let claims: [PhraseCheck]
 
@@ -168,7 +172,7 @@ private struct ArrivalOracle {
   }
 }
 
-/// The phrase checks for the state of a simulation at one moment.
+/// The checks for the numbers in sentences that describe the simulation's current state.
 private struct StateOracle {
   let claims: [PhraseCheck]
 
@@ -194,7 +198,8 @@ private struct StateOracle {
         ).count
       }
     }
-    /// The most COMMITs that a replica can get for something new, whoever leads, with the links as they are.
+    /// The most COMMITs that any replica could collect for a new request, under any primary, given
+    /// the current link faults.
     var mostCommits: Int {
       let down = world.linkFaults.filter {
         $0.state.isCut || $0.state.isHeld || $0.state.lossPercent == 100
@@ -242,7 +247,7 @@ private struct StateOracle {
           ?? PhraseCheck.equal($0[2], replica($0[0]).lastExecuted.number + window, "its end")
       },
       PhraseCheck("the link faults prevent any new request from committing") { _ in
-        // Faults of some messages only are left out here.
+        // Skip this check if any link fault applies only to one message type.
         let isWhole = world.networkFaults.allSatisfy { fault in
           !Message.Kind.allCases.contains { fault.command.text.contains($0.rawValue) }
         }

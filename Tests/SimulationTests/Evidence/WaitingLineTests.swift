@@ -8,8 +8,9 @@ import Testing
 
 @testable import CrashTolerant
 
-/// The line is compared with the trace events that really follow, not with the state that the forecast measures.
-@Suite struct `The event that the waiting line names` {
+/// Checks the prediction in the "Waiting for" line against the events that actually follow,
+/// independently of the state that the forecast measures.
+@Suite struct `The event predicted by the "Waiting for" line` {
   private func worlds(_ kind: Int, seed: UInt64) -> World {
     guard kind == 3 else { return FaultyCluster.allCases[kind].world(seed: seed) }
     var walk = RandomWalk(seed: seed)
@@ -18,7 +19,7 @@ import Testing
   }
 
   @Test(arguments: 0..<4)
-  func `advances what is awaited, and no earlier event does`(kind: Int) throws {
+  func `the "Waiting for" line names the first event that makes progress`(kind: Int) throws {
     var (named, unnamed) = (0, 0)
     for seed in Seeds.part(0, of: 1, outOf: 80) {
       var world = worlds(kind, seed: seed)
@@ -39,7 +40,7 @@ import Testing
           }
         } else {
           unnamed += 1
-          // A wait that cannot complete says why instead.
+          // If the wait cannot complete, the line gives the cause instead of an event.
           if let first, !line.contains("blocked by"), !line.contains("too few") {
             fail("\(line), but \(first) (\(subject))", seed)
           }
@@ -113,7 +114,7 @@ import Testing
       return isTaken && vote.sequence == n
         && before.pbft(id)?.ownCheckpoints.contains { $0.digest == vote.digest } == true
     case (.votes(.prepareOk, let n, _, let id), .benign(let vote)):
-      // One PREPARE-OK stands for all lower numbers too.
+      // A PREPARE-OK also acknowledges all lower sequence numbers.
       return message.kind == .prepareOk && isTaken && message.sequence ?? .zero >= n
         && before.viewstamped(id)?.acknowledged[vote.replica.index] ?? n < n
     case (.votes(.accepted, let n, _, let id), .benign(let vote)):

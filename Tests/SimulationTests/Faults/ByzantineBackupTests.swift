@@ -2,9 +2,9 @@ import PBFT
 import Simulation
 import Testing
 
-@Suite struct `A backup that lies (§4.1, §4.2, §4.3)` {
+@Suite struct `A Byzantine backup (§4.1, §4.2, §4.3)` {
   @Test(arguments: ["digest", "view", "number"])
-  func `wrong votes are not counted, and nothing changes`(part: String) throws {
+  func `votes with a wrong digest, view or sequence number are not counted`(part: String) throws {
     var testCluster = TestCluster()
     try testCluster.misbehave(r3, .wrongVotes, .word(part))
     try testCluster.request(alice, "a")
@@ -16,7 +16,7 @@ import Testing
       case "view": #expect(verdicts == ["kept higher-view-kept"])
       default: #expect(verdicts == ["kept vote-before-proposal"])
       }
-      // R1's and R2's PREPAREs, and the COMMITs of R0, R1 and R2: none of R3's.
+      // The PREPAREs of R1 and R2 and the COMMITs of R0, R1 and R2 count. R3's votes do not.
       #expect(testCluster.tally(other, .prepared) == 2)
       #expect(testCluster.tally(other, .committed) == 3)
       #expect(testCluster.executed(by: other) == ["1:alice/1"])
@@ -27,10 +27,10 @@ import Testing
     #expect(testCluster.entered(1).isEmpty && testCluster.world.violations.isEmpty)
   }
 
-  @Test func `a vote repeated is one vote`() throws {
+  @Test func `a repeated vote counts only once`() throws {
     var testCluster = TestCluster()
     try testCluster.misbehave(r3, .repeatVotes, .count(5))
-    // Without R2 the votes of R3 are needed, and one of them is not enough for two.
+    // With R1 and R2 crashed, R0 could prepare only by counting R3's PREPARE twice.
     try testCluster.perform(.crash(r2))
     try testCluster.perform(.crash(r1))
     try testCluster.request(alice, "a")
@@ -44,10 +44,10 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `a lying reply is outvoted`() throws {
+  @Test func `a client does not accept one replica's wrong reply`() throws {
     var testCluster = TestCluster()
     try testCluster.misbehave(r3, .lieToClients)
-    // The lie comes first, and nobody repeats it.
+    // Delay the correct replies, so that R3's wrong reply arrives first.
     for replica in [r0, r1, r2] {
       try testCluster.perform(
         .delay(
@@ -63,14 +63,14 @@ import Testing
     #expect(answers.first?.hasPrefix("a from") == true && answers.first?.contains("R3") == false)
   }
 
-  @Test func `a lone VIEW-CHANGE for a high view moves nobody, however often it comes`() throws {
+  @Test func `one replica's repeated VIEW-CHANGE for a high view causes no view change`() throws {
     var testCluster = TestCluster(checkpointInterval: 5, logSize: 10)
     try testCluster.misbehave(r3, .askForView, .view(View(9)))
     for round in 0..<8 {
       try testCluster.request(alice, "\(round)")
       try testCluster.run(1_000)
     }
-    // Sent again after each resend period, to three others each time.
+    // R3 resends its VIEW-CHANGE to the three other replicas after each resend period.
     #expect(testCluster.sent(.viewChange, by: r3) >= 9)
     for other in [r0, r1, r2] {
       #expect(
@@ -85,13 +85,13 @@ import Testing
     #expect(testCluster.held(.join).isEmpty)
   }
 
-  @Test func `with one honest VIEW-CHANGE for view 1 all go to view 1, not to 9`() throws {
+  @Test func `replicas join the smallest view that f + 1 VIEW-CHANGEs ask for`() throws {
     var testCluster = TestCluster()
     try testCluster.misbehave(r3, .askForView, .view(View(9)))
     try testCluster.run(100)
     try testCluster.fire(r2)
     try testCluster.run(1_000)
-    // f + 1 = 2 ask for views above 0: R0 and R1 join the smallest of them.
+    // Two replicas (f + 1) ask for views above 0, so R0 and R1 join the smaller of those views.
     #expect(Set(testCluster.held(.join)).subtracting([r3]) == [r0, r1])
     for other in [r0, r1, r2] { #expect(testCluster.replica(other).view == View(1)) }
     #expect(testCluster.askedFor(9).isEmpty)
@@ -101,13 +101,13 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `what claims another's name fails authentication`() throws {
+  @Test func `a message with a forged sender fails authentication`() throws {
     var testCluster = TestCluster()
     try testCluster.misbehave(r3, .forgeSender, .replica(r2))
     try testCluster.request(alice, "a")
     try testCluster.run(600)
     for other in [r0, r1, r2] {
-      // A PREPARE and a COMMIT in R2's name.
+      // R3 forged one PREPARE and one COMMIT in R2's name.
       #expect(testCluster.dismissals(.authentic, by: other) == 2)
       #expect(testCluster.executed(by: other) == ["1:alice/1"])
       #expect(testCluster.replica(other).view == v0)

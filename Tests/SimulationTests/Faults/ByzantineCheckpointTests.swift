@@ -2,8 +2,8 @@ import PBFT
 import Simulation
 import Testing
 
-@Suite struct `A replica that lies about its state (§4.3)` {
-  @Test func `the others make the checkpoint stable without it`() throws {
+@Suite struct `A Byzantine replica that misreports its state (§4.3)` {
+  @Test func `a checkpoint becomes stable despite one replica's wrong digest`() throws {
     var testCluster = TestCluster()
     try testCluster.misbehave(r3, .wrongCheckpoints)
     try testCluster.request(alice, "a")
@@ -18,13 +18,13 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `with CHECKPOINTs to R2 lost it is stuck until they are sent again`() throws {
+  @Test func `a replica that misses CHECKPOINTs stalls until they are resent`() throws {
     var testCluster = TestCluster()
     try testCluster.misbehave(r3, .wrongCheckpoints)
     for round in 0..<2 {
       try testCluster.request(alice, "a\(round)")
       try testCluster.request(bob, "b\(round)")
-      // Every CHECKPOINT of R0 and R1 to R2 is lost, once.
+      // Drop every CHECKPOINT that R0 or R1 sends to R2 during this round.
       for _ in 0..<70 {
         try testCluster.run(10)
         for message in testCluster.world.inFlight
@@ -36,7 +36,8 @@ import Testing
       }
     }
     for other in [r0, r1] { #expect(testCluster.replica(other).low == SequenceNumber(4)) }
-    // h = 0, last executed = 4 = H: the next number does not fit into its window.
+    // R2 has h = 0 and has executed up to H = 4, so the next sequence number is outside its
+    // watermarks.
     #expect(testCluster.replica(r2).low == .zero)
     #expect(testCluster.replica(r2).lastExecuted == testCluster.replica(r2).high)
     try testCluster.request(carol, "c")
@@ -44,14 +45,16 @@ import Testing
     #expect(testCluster.dismissals(.withinWatermarks, by: r2) >= 1)
     #expect(testCluster.executed(by: r2).count == 4)
 
-    // The proof of the stable checkpoint comes with the next answer to its STATUS.
+    // R2 receives the stable checkpoint's certificate in the next answer to its STATUS message.
     try testCluster.run(until: .stable(SequenceNumber(4), .replica(r2)))
     try testCluster.run(until: .executed(5, by: r2))
     #expect(testCluster.replica(r2).state.store == testCluster.replica(r0).state.store)
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  /// R2 sees nothing of n = 1 to 6, whose checkpoints are stable elsewhere, and can only fetch.
+  /// Returns a cluster in which R2 has missed sequence numbers 1 to 6 and needs a state transfer.
+  ///
+  /// Unless `faultVariant` is nil, `byzantine` offers bogus state.
   private func leftBehind(_ lie: String?, at liar: ReplicaID) throws -> TestCluster {
     var testCluster = TestCluster(clientTimeout: .seconds(100))
     try testCluster.isolate(r2)
@@ -67,8 +70,8 @@ import Testing
     return testCluster
   }
 
-  @Test func `a bogus state fails its digest, and the next replier is asked`() throws {
-    // Whom R2 asks first when nobody lies.
+  @Test func `bogus state fails the digest check, and another replica is asked`() throws {
+    // Use a fault-free run to find the replica that R2 asks first.
     var honest = try leftBehind(nil, at: r0)
     try honest.run(until: .executed(8, by: r2))
     let asked = try #require(honest.asked(by: r2).first)
@@ -82,7 +85,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `a single CHECKPOINT for a bogus state makes nobody fetch it`() throws {
+  @Test func `a single CHECKPOINT for a bogus state does not cause that state to be fetched`() throws {
     var testCluster = try leftBehind("checkpoint", at: r3)
     try testCluster.run(until: .executed(8, by: r2))
     #expect(testCluster.replica(r2).state.store["x"] != "BOGUS")

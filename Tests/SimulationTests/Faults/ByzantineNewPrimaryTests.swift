@@ -3,7 +3,9 @@ import Simulation
 import Testing
 
 @Suite struct `A new primary that misbehaves (§4.4)` {
-  /// A is prepared everywhere and executed at R3 only; then all ask for view 1, whose primary is R1.
+  /// Returns a cluster that is changing to view 1, whose primary R1 has the given fault.
+  ///
+  /// Alice's request is prepared everywhere but executed only at R3.
   private func viewChange(
     _ kind: FaultKind, _ parameter: FaultSpecification.Parameter? = nil, to: [ReplicaID]? = nil
   ) throws -> TestCluster {
@@ -22,7 +24,7 @@ import Testing
     return testCluster
   }
 
-  @Test func `a NEW-VIEW that omits what V proves is refused, and view 2 keeps it`() throws {
+  @Test func `a NEW-VIEW that omits a prepared request is rejected, and view 2 re-proposes it`() throws {
     var testCluster = try viewChange(.omitInNewView)
     try testCluster.run(1_000)
     for backup in [r0, r2, r3] {
@@ -30,7 +32,7 @@ import Testing
       #expect(!testCluster.entered(1).contains(backup))
     }
     try testCluster.run(until: .executed(1))
-    // Three were fired by hand; the refused NEW-VIEW lets a timer run out.
+    // The test forced three timeouts, and the rejected NEW-VIEW causes at least one more.
     #expect(testCluster.held(.timeout).count > 3)
     #expect(testCluster.selections(of: 2).count == 1)
     #expect(testCluster.selections(of: 2).first?.first?.hasPrefix("1:alice/1 v0") == true)
@@ -40,7 +42,7 @@ import Testing
   }
 
   @Test(arguments: ["few", "twice", "other"])
-  func `a NEW-VIEW whose V proves too little is refused`(flaw: String) throws {
+  func `a NEW-VIEW without a valid quorum of VIEW-CHANGEs is rejected`(flaw: String) throws {
     var testCluster = try viewChange(.thinNewView, .word(flaw))
     try testCluster.run(1_000)
     for backup in [r0, r2, r3] {
@@ -52,7 +54,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `without a NEW-VIEW Tw expires, and view 2 comes with 2 Tw`() throws {
+  @Test func `a withheld NEW-VIEW leads to view 2 with a doubled timeout`() throws {
     var testCluster = try viewChange(.withhold, .message(.newView))
     try testCluster.run(1_000)
     #expect(testCluster.entered(1) == [r1])
@@ -72,7 +74,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `of seven, the primaries of views 0 and 1 are faulty, and view 2 works`()
+  @Test func `seven replicas make progress in view 2 after two faulty primaries`()
     throws
   {
     let seven = try #require(Cluster(replicaCount: 7))
@@ -86,11 +88,12 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `who got the NEW-VIEW passes it on, and all work in view 1`() throws {
+  @Test func `a backup forwards the NEW-VIEW to replicas that the primary left out`() throws {
     var testCluster = try viewChange(.withhold, .message(.newView), to: [r0, r3])
     try testCluster.run(500)
     #expect(testCluster.entered(1).filter { $0 != r1 } == [r2])
-    // It is signed by R1: R2 answers the STATUS of the others with it.
+    // The NEW-VIEW is signed by R1, so R2 can forward it in answer to the other replicas' STATUS
+    // messages.
     try testCluster.run(until: .and(.executed(1), .accepted(alice)))
     #expect(Set(testCluster.entered(1)) == [r0, r1, r2, r3])
     #expect(testCluster.held(.timeout).filter { $0 == r0 }.count == 1)
@@ -98,17 +101,18 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `who cannot pass it on is active alone, and follows f + 1 into view 2`() throws {
+  @Test func `a backup that is alone in view 1 follows f + 1 VIEW-CHANGEs into view 2`() throws {
     var testCluster = try viewChange(.withhold, .message(.newView), to: [r0, r3])
     try testCluster.run(190)
     try testCluster.perform(.cut(LinkPattern(from: .replica(r2), to: nil)))
     try testCluster.run(1_000)
     #expect(testCluster.entered(1).filter { $0 != r1 } == [r2])
     #expect(!testCluster.replica(r0).isActive && !testCluster.replica(r3).isActive)
-    // Their timers run out a little before its own.
+    // R0 and R3 time out shortly before R2 would.
     for replica in [r0, r3] { try testCluster.fire(replica) }
     try testCluster.heal()
-    // It leads view 2: with the VIEW-CHANGEs of R0 and R3 and its own it enters at once.
+    // R2 is the primary of view 2, so it enters that view once it has VIEW-CHANGEs from R0, R3 and
+    // itself.
     try testCluster.run(until: .view(View(2), .replica(r2)))
     #expect(testCluster.held(.join).contains(r2))
     try testCluster.run(until: .executed(1))
@@ -117,7 +121,10 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  /// A is prepared at R1 only: its own VIEW-CHANGE decides whether O holds A.
+  /// Returns a cluster whose new primary R1 has sent two different NEW-VIEWs.
+  ///
+  /// Request A is prepared only at R1, so R1's own VIEW-CHANGE decides whether the set O contains
+  /// A.
   private func preparedAtR1(to recipients: [ReplicaID]?) throws -> TestCluster {
     var testCluster = TestCluster(clientTimeout: .seconds(10))
     try testCluster.request(alice, "a")
@@ -135,9 +142,10 @@ import Testing
     return testCluster
   }
 
-  @Test func `of two valid NEW-VIEWs at most one gathers quorums`() throws {
+  @Test func `at most one of two conflicting valid NEW-VIEWs leads to a commit`() throws {
     var testCluster = try preparedAtR1(to: nil)
-    // R0 and R2 entered view 1 with A, R3 without: both were valid.
+    // Both NEW-VIEWs are valid. R0 and R2 entered view 1 with alice's request re-proposed, and R3
+    // without it.
     #expect(testCluster.selections(of: 1) == [["1:alice/1 v0 R1"], []])
     #expect(Set(testCluster.entered(1)) == [r0, r1, r2, r3])
     #expect(testCluster.phase(r0, 1, in: 1) == "committed alice/1")
@@ -148,16 +156,17 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `split evenly nothing commits at once, and then only one of the two`() throws {
+  @Test func `an even split between two NEW-VIEWs delays the commit but preserves agreement`() throws {
     var testCluster = try preparedAtR1(to: [r2, r3])
     #expect(testCluster.selections(of: 1).count == 2)
-    // R1 votes for A; R0 alone agrees.
+    // Only R0 and R1 have alice's request in view 1, which is not a quorum.
     #expect(
       testCluster.world.correct.allSatisfy {
         testCluster.phase($0, 1, in: 1) != "committed alice/1"
       })
     try testCluster.run(until: .and(.executed(1), .accepted(alice)))
-    // R2 and R3 hold nothing at n = 1 and say so; R1 proposes A to them, and only A can gather a quorum.
+    // R2 and R3 report that they have nothing at sequence number 1. R1 then proposes alice's
+    // request to them, and only that request can gather a quorum.
     #expect(
       testCluster.world.correct.allSatisfy {
         testCluster.phase($0, 1, in: 1) == "committed alice/1"

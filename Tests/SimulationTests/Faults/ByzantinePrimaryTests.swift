@@ -2,8 +2,8 @@ import PBFT
 import Simulation
 import Testing
 
-@Suite struct `A primary that proposes what it should not (§4.2)` {
-  @Test func `a second proposal at the same number is refused by who has the first`() throws {
+@Suite struct `A primary that sends invalid PRE-PREPAREs (§4.2)` {
+  @Test func `a backup rejects a second PRE-PREPARE for the same sequence number`() throws {
     var testCluster = TestCluster()
     try testCluster.perform(
       .equivocate(
@@ -28,7 +28,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `a digest that is not the request's is refused, and the next view serves`() throws {
+  @Test func `a PRE-PREPARE with a wrong digest is rejected, and view 1 commits the request`() throws {
     var testCluster = TestCluster()
     try testCluster.misbehave(r0, .wrongDigest)
     try testCluster.request(alice, "a")
@@ -47,7 +47,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `a request at two numbers is run once`() throws {
+  @Test func `a request committed at two sequence numbers executes only once`() throws {
     var testCluster = TestCluster()
     try testCluster.misbehave(r0, .repeatRequest)
     try testCluster.request(alice, "a")
@@ -59,7 +59,7 @@ import Testing
       #expect(testCluster.replica(backup).state.store["x"] == "a")
       #expect(testCluster.replica(backup).view == v0)
     }
-    // It goes on serving, one number further each time.
+    // The primary keeps serving requests, using an extra sequence number for each.
     try testCluster.request(bob, "b")
     try testCluster.run(until: .accepted(bob))
     #expect(testCluster.replica(r1).state.store["x"] == "ab")
@@ -86,13 +86,13 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `a proposal for a view that it does not lead is never taken up`() throws {
+  @Test func `a PRE-PREPARE for a view in which its sender is not primary is never accepted`() throws {
     var testCluster = TestCluster()
     try testCluster.misbehave(r0, .wrongView)
     try testCluster.request(alice, "a")
     try testCluster.run(1_500)
     for backup in [r1, r2, r3] {
-      // Kept for view 1; sent again, it is there already.
+      // The backup buffers the PRE-PREPARE for view 1 and treats the retransmission as a duplicate.
       #expect(
         testCluster.verdicts(backup, on: .prePrepare, from: r0)
           == ["kept higher-view-kept", "nothing new one-vote"])
@@ -100,16 +100,17 @@ import Testing
       #expect(testCluster.sent(.prepare, by: backup) == 0)
     }
     try testCluster.run(until: .and(.executed(1), .accepted(alice)))
-    // Kept until view 1 came, and then found to come from a backup of it.
+    // Once view 1 starts, the buffered PRE-PREPARE is rejected, because R0 is not that view's
+    // primary.
     for backup in [r2, r3] { #expect(testCluster.dismissals(.fromPrimary, by: backup) >= 1) }
     #expect(testCluster.selections(of: 1) == [[]])
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `a PRE-PREPARE of a backup is ignored`() throws {
+  @Test func `a PRE-PREPARE from a backup is rejected`() throws {
     var testCluster = TestCluster()
     try testCluster.misbehave(r3, .usurp)
-    // alice asks R3 too, which would lead.
+    // Alice's retry also reaches R3, which then acts as if it were the primary.
     try testCluster.request(alice, "a")
     try testCluster.perform(.fire(.client(alice), .retry))
     try testCluster.run(1_000)

@@ -2,13 +2,14 @@ import PBFT
 import Simulation
 import Testing
 
-@Suite struct `A replica that lies in its VIEW-CHANGE (§4.4)` {
-  /// A is prepared at R0, R1 and R3 and executed at R3 only, which then speaks to nobody any more.
+@Suite struct `A Byzantine replica that falsifies its VIEW-CHANGE (§4.4)` {
+  /// Returns a cluster in which alice's request is prepared at every replica but executed only at
+  /// R3, whose outgoing links are cut.
   private func executedAtR3() throws -> TestCluster {
     var testCluster = TestCluster(clientTimeout: .seconds(100))
     try testCluster.perform(.cut(LinkPattern(from: .replica(r3), to: nil)))
     try testCluster.request(alice, "a")
-    // Up to the moment at which the COMMITs are on their way.
+    // Run until the COMMITs are in flight.
     try testCluster.run(190)
     for message in testCluster.world.inFlight
     where message.message.kind == .commit && message.to != .replica(r3) {
@@ -18,7 +19,7 @@ import Testing
     return testCluster
   }
 
-  @Test func `what one hides another member of V has`() throws {
+  @Test func `a prepared request survives when one VIEW-CHANGE hides its certificate`() throws {
     var testCluster = try executedAtR3()
     #expect(testCluster.executed(by: r3) == ["1:alice/1"])
     #expect([r0, r1, r2].allSatisfy { testCluster.executed(by: $0).isEmpty })
@@ -26,7 +27,7 @@ import Testing
     try testCluster.isolate(r3)
     for replica in [r0, r1, r2] { try testCluster.fire(replica) }
     try testCluster.run(until: .view(View(1), .replica(r0)))
-    // R2 proves nothing, and R0 and R1 prove A.
+    // R2 sends no prepared certificate, but R0 and R1 each send one for alice's request.
     #expect(testCluster.proofs(of: r2, for: 1) == [])
     let row = try #require(testCluster.selections(of: 1).first?.first)
     #expect(row == "1:alice/1 v0 R0 R1")
@@ -36,7 +37,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `an invented proof fails validation, and its VIEW-CHANGE is discarded`() throws {
+  @Test func `a VIEW-CHANGE with a forged prepared certificate is rejected`() throws {
     var testCluster = try executedAtR3()
     try testCluster.misbehave(r2, .inventProofs)
     try testCluster.heal()
@@ -48,7 +49,8 @@ import Testing
           "refused prepared-proofs"
         ])
     }
-    // V holds the other three, and O what they prove.
+    // The NEW-VIEW holds the other three VIEW-CHANGEs and re-proposes the request that they prove
+    // prepared.
     let newView = try #require(testCluster.replica(r0).newView)
     #expect(newView.viewChanges.map(\.replica).sorted() == [r0, r1, r3])
     #expect(testCluster.selections(of: 1) == [["1:alice/1 v0 R0 R1 R3"]])
@@ -57,16 +59,18 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  /// C is claimed by itself in each VIEW-CHANGE, or in one that is made up.
+  /// The false checkpoint comes either from one forged VIEW-CHANGE or from a fault that alters each
+  /// VIEW-CHANGE of R2.
   @Test(arguments: [true, false])
-  func `an invented checkpoint fails validation, and nobody starts from it`(isForged: Bool) throws {
+  func `a VIEW-CHANGE with a forged checkpoint certificate is rejected`(isForged: Bool) throws {
     var testCluster = try executedAtR3()
     try testCluster.heal()
     try testCluster.fire(r0)
     try testCluster.fire(r1)
     if isForged {
       try testCluster.perform(.silence(r2))
-      // Two of the three that it names are correct: the signatures are its own all the same.
+      // The certificate names the correct replicas R0 and R1, but R2 can sign only with its own
+      // key.
       let claim = Forgery.ClaimedCheckpoint(SequenceNumber(5), .bogus, from: [r0, r1, r2])
       for other in [r0, r1, r3] {
         try testCluster.forge(r2, other, .viewChange(View(1), stable: claim, prepared: []))
@@ -85,8 +89,9 @@ import Testing
     #expect(testCluster.selections(of: 1) == [["1:alice/1 v0 R0 R1 R3"]])
   }
 
-  /// What the digest of a claimed checkpoint stands for can be fetched from whoever hands it out.
-  @Test func `unproved, it is the state of all`() throws {
+  /// The Byzantine replica claims a checkpoint and also serves the state that matches the claimed
+  /// digest.
+  @Test func `without checkpoint certificate checks, all replicas adopt a bogus state`() throws {
     var testCluster = TestCluster(rulesOff: [.stableProof])
     try testCluster.request(alice, "a")
     try testCluster.run(600)
@@ -100,10 +105,10 @@ import Testing
     }
   }
 
-  @Test func `of two different VIEW-CHANGEs the one in V counts, for everybody`() throws {
+  @Test func `when a replica sends two different VIEW-CHANGEs, the one in the NEW-VIEW counts`() throws {
     for recipients in [[r1], [r0], [r0, r3]] {
       var testCluster = try executedAtR3()
-      // To these R2 says that nothing had prepared; R1 is the primary of view 1.
+      // R2 claims to `recipients` that it has prepared nothing. R1 is the primary of view 1.
       try testCluster.misbehave(r2, .twoFaced, to: recipients)
       try testCluster.isolate(r3)
       for replica in [r0, r1, r2] { try testCluster.fire(replica) }

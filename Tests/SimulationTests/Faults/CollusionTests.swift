@@ -17,7 +17,7 @@ import Testing
   }
 
   @Test(arguments: [(4, [1]), (4, [2]), (4, [3]), (7, [1, 5]), (10, [2, 3, 9])])
-  func `cause a fork with f + 1 Byzantine replicas`(replicas: Int, accomplices: [Int]) throws {
+  func `f + 1 colluding replicas break agreement`(replicas: Int, accomplices: [Int]) throws {
     #expect(
       try run(replicas, accomplices: accomplices).world.violations.contains {
         $0.invariant == .agreement
@@ -25,12 +25,12 @@ import Testing
   }
 
   @Test(arguments: [(7, [1]), (7, [6]), (10, [2, 3])])
-  func `do no harm with f`(replicas: Int, accomplices: [Int]) throws {
+  func `f colluding replicas break neither safety nor liveness`(replicas: Int, accomplices: [Int]) throws {
     let world = try run(replicas, accomplices: accomplices).world
     #expect(world.violations.isEmpty && world.clients.allSatisfy { $0.outstanding == nil })
   }
 
-  @Test func `can begin after the conflicting proposals were sent`() throws {
+  @Test func `collusion that starts after the conflicting proposals still breaks agreement`() throws {
     var cluster = TestCluster()
     try cluster.perform(.equivocate(r0, Equivocation()))
     try cluster.request(alice, "a")
@@ -42,7 +42,7 @@ import Testing
   }
 
   @Test(arguments: [Command.honest(ReplicaID(1)), .crash(ReplicaID(1))])
-  func `no longer influence the primary once they have stopped`(_ stop: Command) throws {
+  func `the primary equivocates alone once its accomplice crashes or turns honest`(_ stop: Command) throws {
     var cluster = TestCluster()
     try cluster.perform(.equivocate(r0, Equivocation()))
     try cluster.perform(.equivocate(r1, Equivocation(with: r0)))
@@ -59,7 +59,7 @@ import Testing
     #expect(!hasVoted)
   }
 
-  @Test func `need a partner that equivocates by its own plan`() throws {
+  @Test func `a replica can collude only with a partner that equivocates independently`() throws {
     var cluster = TestCluster()
     #expect(
       cluster.world.obstacle(to: .equivocate(r1, Equivocation(with: r0)))?.help

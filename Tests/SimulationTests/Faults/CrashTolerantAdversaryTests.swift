@@ -2,13 +2,16 @@ import PBFT
 import Simulation
 import Testing
 
-/// Every misbehaviour that a replica of Viewstamped Replication or Multi-Paxos can be given.
-@Suite struct `A liar among replicas that trust one another` {
+/// Tests every fault that can be given to a Viewstamped Replication or Multi-Paxos replica.
+@Suite struct `Byzantine faults in VR and Multi-Paxos` {
   private static let cases = [ReplicationProtocol.vr, .paxos].flatMap { known in
     FaultKind.all(in: known).map { (known, $0) }
   }
 
-  /// The primary of the first view crashes, or lies, and so another view begins; R1 becomes its primary.
+  /// Returns the messages that `byzantine` sends with the fault `kind`, or with no fault if `kind`
+  /// is nil.
+  ///
+  /// Unless R0 is the Byzantine replica, it crashes to force a view change.
   private static func sent(
     in known: ReplicationProtocol, by liar: ReplicaID, _ kind: FaultKind?
   ) throws -> [Message] {
@@ -38,10 +41,10 @@ import Testing
   }
 
   @Test(arguments: cases)
-  func `says something that no honest replica would have said there, or keeps it back`(
+  func `every fault changes the messages that a VR or Multi-Paxos replica sends`(
     known: ReplicationProtocol, kind: FaultKind
   ) throws {
-    // What is done by hand waits for a person.
+    // The manual fault has no effect without user input.
     guard kind != .byHand else { return }
     let differs = try [0, 1, 2].map(ReplicaID.init).contains { liar in
       try Self.sent(in: known, by: liar, kind) != Self.sent(in: known, by: liar, nil)

@@ -4,10 +4,10 @@ import Search
 @testable import Simulation
 import Testing
 
-/// Replicas that trust one another do not check much, and still nothing stops them.
-@Suite struct `Nothing that arrives traps a replica of VR or Multi-Paxos` {
+/// VR and Multi-Paxos replicas validate little, but no message may make them trap.
+@Suite struct `Fuzzing VR and Multi-Paxos replicas` {
   @Test(arguments: [ReplicationProtocol.vr, .paxos])
-  func `it answers every message, and has executed nothing that it does not hold`(
+  func `a fuzzed VR or Multi-Paxos replica never traps or executes beyond its log`(
     known: ReplicationProtocol
   ) throws {
     var verdicts: Set<Verdict> = []
@@ -16,7 +16,8 @@ import Testing
         Configuration(settings: Settings(of: known), seed: seed, clientCount: 2, scheme: .ideal))
       _ = try world.perform(.load(every: .milliseconds(200)))
       _ = try world.perform(.run(.seconds(1)))
-      // Its numbers and views are near those of a cluster of PBFT, or far from all.
+      // The fuzzer picks sequence numbers and views that are either close to those of a PBFT
+      // cluster or extreme.
       var fuzzer = Fuzzer(TestCluster().world, as: r1, RandomSource(seed))
       for _ in 0..<150 {
         let message = fuzzer.benign()

@@ -3,7 +3,8 @@ import Simulation
 import Testing
 
 @Suite struct `A primary that equivocates (§4.2, §4.4)` {
-  /// PP(A)→1,2; PP(B)→3; nothing more from R0.
+  /// Returns a cluster whose primary R0 proposes alice's request to R1 and R2 and bob's request to
+  /// R3, and sends nothing else.
   private func split(clientTimeout: PBFT.Duration = .seconds(1)) throws -> TestCluster {
     var testCluster = TestCluster(clientTimeout: clientTimeout, clients: 2)
     try testCluster.perform(
@@ -18,7 +19,7 @@ import Testing
     return testCluster
   }
 
-  @Test func `what two prepared wins the next view, and nothing executes before`() throws {
+  @Test func `the request that two backups prepared executes first, after the view change`() throws {
     var testCluster = try split()
     try testCluster.run(400)
 
@@ -40,7 +41,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `one replica executes alone, and the next view keeps what it executed`() throws {
+  @Test func `a request executed at only one replica survives the view change`() throws {
     var testCluster = try split()
     try testCluster.forge(r0, r1, .commit(v0, n1, name(alice)))
     try testCluster.perform(
@@ -66,8 +67,8 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `one VIEW-CHANGE is not enough; a broadcast brings the others along`() throws {
-    // bob waits long before he broadcasts.
+  @Test func `one backup's VIEW-CHANGE has no effect until the client broadcasts its request`() throws {
+    // The long client timeout delays bob's broadcast.
     var testCluster = try split(clientTimeout: .seconds(10))
     try testCluster.forge(r0, r1, .commit(v0, n1, name(alice)))
     try testCluster.forge(r0, r2, .commit(v0, n1, name(alice)))
@@ -82,7 +83,7 @@ import Testing
     #expect(testCluster.replica(r2).isActive && testCluster.replica(r2).view == v0)
     #expect(testCluster.entered(1).isEmpty)
 
-    // Now bob broadcasts: R1 and R2 wait for B too.
+    // Bob broadcasts his request, so R1 and R2 start waiting for it too.
     try testCluster.run(until: .executed(2))
     #expect(testCluster.selections(of: 1) == [["1:alice/1 v0 R1 R2"]])
     for replica in [r1, r2, r3] {
@@ -92,7 +93,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `three requests to three backups prepare nowhere, and O is empty`() throws {
+  @Test func `nothing prepares or is re-proposed when each backup gets a different request`() throws {
     var testCluster = TestCluster()
     try testCluster.perform(
       .equivocate(

@@ -2,9 +2,9 @@ import PBFT
 import Simulation
 import Testing
 
-@Suite struct `The catalogue of misbehaviours` {
+@Suite struct `The catalogue of Byzantine faults` {
   @Test(arguments: FaultKind.all(in: .pbft))
-  func `every kind says what it is and can be done at once as suggested`(kind: FaultKind)
+  func `every fault kind has a description and a suggested command that works`(kind: FaultKind)
     throws
   {
     #expect(!kind.title.isEmpty && !kind.sentence.isEmpty && !kind.sentence.hasSuffix("."))
@@ -23,7 +23,7 @@ import Testing
   }
 
   @Test(arguments: ReplicationProtocol.allCases)
-  func `the kinds of the roles are all that a replica can do`(known: ReplicationProtocol) {
+  func `grouping fault kinds by role lists each kind exactly once`(known: ReplicationProtocol) {
     let grouped = FaultKind.Role.allCases.flatMap { FaultKind.all($0, in: known) }
     #expect(grouped.count == Set(grouped).count)
     if known == .pbft { #expect(grouped == FaultKind.all(in: known)) }
@@ -31,7 +31,7 @@ import Testing
     #expect(Set(FaultKind.allCases.map(\.title)).count == FaultKind.allCases.count)
   }
 
-  @Test func `several at once add up, and honest ends them all`() throws {
+  @Test func `a replica can have several faults, and the honest command clears them all`() throws {
     var testCluster = TestCluster()
     try testCluster.misbehave(r3, .lieToClients)
     try testCluster.misbehave(r3, .withhold, .message(.prepare), to: [r1])
@@ -43,7 +43,7 @@ import Testing
         == ["lie-to-clients", "withhold", "withhold", "repeat-votes"])
     try testCluster.request(alice, "a")
     try testCluster.run(600)
-    // Three PREPAREs each to R0 and R2, none to R1, no COMMIT, and the lie.
+    // R3 sends three PREPAREs each to R0 and R2, none to R1, no COMMIT, and a wrong reply to alice.
     #expect(testCluster.sent(.prepare, by: r3) == 6)
     #expect(testCluster.sent(.commit, by: r3) == 0)
     #expect(testCluster.answers(to: alice).first?.contains("R3") == false)
@@ -54,7 +54,7 @@ import Testing
     #expect(testCluster.sent(.commit, by: r3) == 3)
   }
 
-  @Test func `a target confines it to recipients, numbers and views`() throws {
+  @Test func `a fault can be limited to given recipients, sequence numbers and views`() throws {
     var testCluster = TestCluster()
     try testCluster.perform(
       .misbehave(
@@ -129,7 +129,7 @@ import Testing
     ]
 
   @Test(arguments: nonsense.indices)
-  func `what makes no sense is refused with the reason and what would help`(index: Int) throws {
+  func `an invalid fault command is rejected with a reason and a suggestion`(index: Int) throws {
     let (replica, kind, parameter, target, words) = Self.nonsense[index]
     var testCluster = TestCluster()
     let before = testCluster.world.step
@@ -139,7 +139,7 @@ import Testing
     #expect(testCluster.world.step == before && testCluster.world.faultCount == 0)
   }
 
-  @Test func `a crashed or silent replica is refused, and so is a view gone by`() throws {
+  @Test func `a fault is rejected for a crashed replica, a silent replica or a past view`() throws {
     var testCluster = TestCluster()
     try testCluster.perform(.crash(r2))
     #expect(throws: CommandError("R2 has crashed", help: "run `restart R2` first")) {
@@ -161,7 +161,7 @@ import Testing
     }
   }
 
-  @Test func `a backup is told when it begins`() {
+  @Test func `a fault that needs a primary reports the view in which it will start`() {
     let world = TestCluster().world
     #expect(
       FaultKind.skipNumber.delay(for: r2, in: world)
@@ -173,7 +173,7 @@ import Testing
         == "the fault starts when R0 becomes the primary of a new view (view 4 at the earliest)")
   }
 
-  @Test func `a backup has no shares to equivocate with, and nothing executed is proposed`() throws
+  @Test func `an equivocation plan is rejected for a backup or for an executed request`() throws
   {
     var testCluster = TestCluster()
     let plan = Equivocation(shares: [.init(request(alice), [r1]), .init(request(bob), [r3])])
@@ -193,14 +193,15 @@ import Testing
     try testCluster.perform(.equivocate(r2, Equivocation()))
   }
 
-  @Test func `a forgery names replicas that exist, and makes its forger faulty`() throws {
+  @Test func `a forged message needs an existing sender and recipient and makes the sender faulty`() throws {
     var testCluster = TestCluster()
     let none = CommandError("there is no replica R9", help: "the replicas are R0 to R3")
     let vote = Forgery.Content.commit(v0, n1, .bogus)
     let r9 = ReplicaID(9)
     #expect(throws: none) { try testCluster.forge(r9, r1, vote) }
     #expect(throws: none) { try testCluster.forge(r1, r9, vote) }
-    // The name of a stranger is a name too, as long as the largest cluster has it.
+    // A forgery may claim to come from a non-member, provided that the ID fits the largest cluster
+    // (R0 to R15).
     let nobody = CommandError("there is no replica R16", help: "the replicas are R0 to R3")
     #expect(throws: nobody) {
       try testCluster.perform(
@@ -214,7 +215,7 @@ import Testing
     #expect(testCluster.dismissals(.knownSender, by: r2) == 1)
   }
 
-  @Test func `where the primaries come in another order, whose turn it is follows it`() throws {
+  @Test func `faults that need a primary respect a shuffled order of primaries`() throws {
     for seed in UInt64(1)...8 {
       let settings = Settings(primaries: .permuted(seed: seed))
       let world = World(
@@ -223,7 +224,7 @@ import Testing
         let led = try #require((1...4).first { settings.primary(of: View($0)) == own.id })
         let delay = FaultKind.wrongDigest.delay(for: own.id, in: world)
         #expect(delay?.hasSuffix("in view \(led)") == true, "seed \(seed)")
-        // A view far away is found without walking there.
+        // Validating a huge view number must not iterate over the views before it.
         let far = View(9_000_000_000_000_000_000 + led)
         for (views, isLed) in [(far...far, true), (far.next...far.next, false)] {
           let order = FaultSpecification(.wrongDigest, target: FaultTarget(views: views))

@@ -2,7 +2,7 @@ import PBFT
 import Simulation
 import Testing
 
-@Suite struct `Faulty clients harm nobody but themselves (§4.1)` {
+@Suite struct `Faulty clients harm only themselves (§4.1)` {
   private func testCluster(_ misconduct: ClientFault, rulesOff: RuleSet = []) throws -> TestCluster
   {
     var testCluster = TestCluster(rulesOff: rulesOff)
@@ -10,7 +10,7 @@ import Testing
     return testCluster
   }
 
-  /// Whatever alice does, bob is served and nobody counts her against f.
+  /// Checks that bob is still served, and that the faulty client alice does not count towards f.
   private func expectHarmless(_ testCluster: inout TestCluster) throws {
     try testCluster.request(bob, "z")
     try testCluster.run(until: .accepted(bob))
@@ -19,7 +19,7 @@ import Testing
     #expect(testCluster.world.faultCount == 0)
   }
 
-  @Test func `a client that sends nothing changes nothing, and is served once it is honest`()
+  @Test func `a mute client causes no timeouts and is served once it is honest again`()
     throws
   {
     var testCluster = try testCluster(.mute)
@@ -32,7 +32,7 @@ import Testing
     #expect(testCluster.world.isFaulty(alice))
   }
 
-  @Test func `a slow client waits, and nobody else`() throws {
+  @Test func `a slow client delays only its own request`() throws {
     var testCluster = try testCluster(.slow(.seconds(3)))
     try testCluster.request(alice, "a")
     try expectHarmless(&testCluster)
@@ -51,7 +51,7 @@ import Testing
     try expectHarmless(&testCluster)
   }
 
-  @Test func `without relaying it is not served, and the timer of that backup runs in vain`()
+  @Test func `without relaying, a request sent to one backup only makes that backup time out`()
     throws
   {
     var testCluster = try testCluster(.onlyTo(r2), rulesOff: [.relayRequest])
@@ -60,12 +60,12 @@ import Testing
     #expect(testCluster.executed(by: r0).isEmpty && testCluster.answers(to: alice).isEmpty)
     #expect(!testCluster.held(.timeout).isEmpty && Set(testCluster.held(.timeout)) == [r2])
     #expect([r0, r1, r3].allSatisfy { testCluster.replica($0).view == v0 })
-    // An honest client broadcasts.
+    // Once honest again, the client broadcasts its request and is served.
     try testCluster.perform(.honestClient(alice))
     try testCluster.run(until: .accepted(alice))
   }
 
-  @Test func `an old timestamp gets the stored reply, or nothing`() throws {
+  @Test func `a reused timestamp gets the cached reply, and an older one is dropped`() throws {
     var testCluster = TestCluster()
     for text in ["a", "b"] { try testCluster.request(alice, text) }
     try testCluster.run(until: .accepted(alice, 2))
@@ -74,14 +74,14 @@ import Testing
     let replies = testCluster.sent(.reply, by: r0)
     try testCluster.request(alice, "c")
     try testCluster.run(2_000)
-    // What she asks for now is not run; the reply that is stored for that timestamp is sent again.
+    // The new operation is not executed. R0 resends the cached reply for the reused timestamp.
     #expect(testCluster.sent(.reply, by: r0) > replies)
     #expect(testCluster.executed(by: r0) == ["1:alice/1", "2:alice/2"])
     #expect(testCluster.answers(to: alice).count == 2)
     try testCluster.perform(.honestClient(alice))
     try testCluster.run(until: .accepted(alice, 3))
     try testCluster.run(300)
-    // Older still: dropped.
+    // A request older than the cached reply is dropped.
     try testCluster.perform(.duplicate(.number(try firstRequest(testCluster))))
     try testCluster.run(100)
     #expect(testCluster.dismissals(.requestFresh, by: r0) == 1)
@@ -101,7 +101,7 @@ import Testing
       }.first)
   }
 
-  @Test func `of two operations under one timestamp the one ordered first is run`() throws {
+  @Test func `only the first of two operations with the same timestamp executes`() throws {
     var testCluster = try testCluster(.twoOperations)
     try testCluster.request(alice, "a")
     try testCluster.run(until: .executed(1))
@@ -119,13 +119,14 @@ import Testing
     try expectHarmless(&testCluster)
   }
 
-  @Test func `the next primary orders the operation that it has, and that one alone is run`()
+  @Test func `of two operations with one timestamp, only the new primary's choice executes`()
     throws
   {
     var testCluster = try testCluster(.twoOperations)
     try testCluster.perform(.silence(r0))
     try testCluster.request(alice, "a")
-    // The odd replicas have the other operation: R1 leads view 1 and proposes what it has.
+    // Odd-numbered replicas received the client's other operation, which R1 proposes as primary of
+    // view 1.
     try testCluster.run(until: .executed(1))
     try testCluster.run(5_000)
     #expect(Set([r1, r2, r3].map { testCluster.replica($0).state.store["x"] }) == ["other"])
@@ -151,7 +152,7 @@ import Testing
     #expect(testCluster.held(.timeout).isEmpty)
   }
 
-  @Test func `an impatient client asks all again and again, and is served once`() throws {
+  @Test func `a request that an impatient client broadcasts repeatedly executes once`() throws {
     var testCluster = try testCluster(.impatient)
     try testCluster.request(alice, "a")
     try testCluster.run(until: .accepted(alice))
@@ -165,7 +166,7 @@ import Testing
     try expectHarmless(&testCluster)
   }
 
-  @Test func `a request that nobody's key verifies is refused everywhere`() throws {
+  @Test func `every replica rejects a request without a valid signature`() throws {
     var testCluster = try testCluster(.unsigned)
     try testCluster.request(alice, "a")
     try testCluster.run(3_000)

@@ -2,9 +2,9 @@ import PBFT
 import Simulation
 import Testing
 
-@Suite struct `A primary that leaves out or goes too far (§4.2, §4.4)` {
-  @Test func `a proposal to one backup only prepares nowhere, and is made again`() throws {
-    // alice waits long before she broadcasts.
+@Suite struct `A primary that omits proposals or exceeds the watermarks (§4.2, §4.4)` {
+  @Test func `a request proposed to only one backup executes only after a view change`() throws {
+    // The long client timeout delays alice's broadcast.
     var testCluster = TestCluster(clientTimeout: .seconds(10))
     try testCluster.perform(.equivocate(r0, Equivocation(shares: [.init(request(alice), [r1])])))
     try testCluster.request(alice, "a")
@@ -14,7 +14,7 @@ import Testing
     #expect(testCluster.phase(r1) == "pre-prepared alice/1")
     #expect(testCluster.phase(r2) == "empty")
     #expect(testCluster.phase(r3) == "empty")
-    // R1 alone asks for view 1: one is less than f + 1.
+    // Only R1 asks for view 1, fewer than the f + 1 that would make the others join.
     #expect(testCluster.askedFor(1).filter(testCluster.world.correct.contains) == [r1])
     #expect(testCluster.replica(r2).view == v0 && testCluster.replica(r3).view == v0)
 
@@ -25,7 +25,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `a gap is filled with the null request`() throws {
+  @Test func `a view change fills a skipped sequence number with the null request`() throws {
     var testCluster = TestCluster()
     try testCluster.perform(.silence(r0))
     try testCluster.request(alice, "a")
@@ -53,7 +53,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `a number beyond H is refused by everybody and gets into no log`() throws {
+  @Test func `every backup rejects a PRE-PREPARE above the high watermark`() throws {
     var testCluster = TestCluster()
     try testCluster.perform(.silence(r0))
     try testCluster.request(alice, "a")
@@ -69,8 +69,9 @@ import Testing
     }
   }
 
-  @Test func `three timeouts replace a silent primary, and O is empty`() throws {
-    // A VIEW-CHANGE takes longer than the clocks differ, so nobody joins before its own timeout.
+  @Test func `three backup timeouts replace a silent primary, with nothing to re-propose`() throws {
+    // The latency exceeds the gap between the backups' deadlines, so each backup times out before
+    // it could join the others.
     var testCluster = TestCluster(latency: 120...120)
     try testCluster.perform(.silence(r0))
     try testCluster.request(alice, "a")

@@ -7,9 +7,9 @@ import Testing
 
 @testable import Simulation
 
-@Suite struct `Whatever arrives can be told` {
+@Suite struct `Formatting fuzzed messages` {
   @Test(arguments: UInt64(1)...12)
-  func `every sentence, line and field of a message with whatever in it`(seed: UInt64) {
+  func `any fuzzed message formats as a sentence, a trace line and named fields`(seed: UInt64) {
     var storm = RandomWalk(seed: seed)
     storm.injectFaults(rounds: 30)
     var world = storm.world

@@ -4,8 +4,8 @@ import SeedSupport
 @testable import Simulation
 import Testing
 
-/// What a rule keeps out must not trap where the laboratory has taken the rule away.
-@Suite struct `Nothing that faulty replicas send traps where rules are off` {
+/// A message that a rule would reject must not cause a trap when the user disables that rule.
+@Suite struct `Fuzzing replicas with rules disabled` {
   private static let parts = 4
   private static let runs = 160
   private static let rounds = 60
@@ -13,7 +13,7 @@ import Testing
   private static let all = Rule.allCases.filter { $0.cannotBeOff == nil }
 
   @Test(arguments: 0..<parts)
-  func `whatever arrives, and whichever rules are missing`(part: Int) throws {
+  func `fuzzed messages cause no trap with random rules disabled`(part: Int) throws {
     for seed in Seeds.part(part, of: Self.parts, outOf: Self.runs) {
       var randomSource = RandomSource(seed ^ 0xF0F0)
       var rulesOff: RuleSet = []
@@ -24,7 +24,7 @@ import Testing
       let victim = try world.surroundOne(seed)
       let judged = try world.besiege(
         victim, rounds: Self.rounds, each: Self.perRound, &storm.randomSource)
-      // It restarts from a disk that has seen all this.
+      // Check that the victim can also restart from whatever the fuzzing left on its disk.
       _ = try world.perform(.crash(victim))
       _ = try world.perform(.restart(victim))
       #expect(
@@ -33,7 +33,8 @@ import Testing
     }
   }
 
-  /// A world in which only R0 is correct, and what the three others sign.
+  /// Returns a simulation in which only R0 is correct, and a fuzzer for each of the other three
+  /// replicas.
   private func forsaken(without rulesOff: RuleSet) throws -> (World, [Fuzzer]) {
     var testCluster = TestCluster(rulesOff: rulesOff)
     for liar in [r1, r2, r3] { try testCluster.perform(.silence(liar)) }
@@ -43,7 +44,7 @@ import Testing
   }
 
   @Test(arguments: [0, 1, 2, 3, 4, 5])
-  func `a checkpoint near the highest number there can be is fetched and followed`(below: Int)
+  func `a replica fetches and adopts a checkpoint near the maximum sequence number`(below: Int)
     throws
   {
     var (world, liars) = try forsaken(without: [.checkpointInterval])
@@ -61,7 +62,7 @@ import Testing
     #expect(world.replicas[0].lastExecuted == n)
     #expect(world.replicas[0].low == n)
     #expect(world.replicas[0].high.number == .max - max(0, below - 4))
-    // It leads view 0 and has as many numbers to give as there are above.
+    // As primary, R0 assigns sequence numbers only up to `Int.max`.
     for client in [alice, bob, carol] {
       _ = try world.perform(.request(client, .get(key: "x")))
     }
@@ -77,7 +78,7 @@ import Testing
     [Rule.newViewQuorum], [.newViewQuorum, .withinWatermarks], [.newViewQuorum, .newViewComputed],
     [.newViewQuorum, .newViewComputed, .nullRequest, .highestView],
   ])
-  func `a NEW-VIEW of VIEW-CHANGEs that prove nothing brings no more than fits`(rules: [Rule])
+  func `an unchecked NEW-VIEW with extreme sequence numbers keeps the log bounded`(rules: [Rule])
     throws
   {
     var (world, liars) = try forsaken(without: rules.reduce(into: []) { $0.insert($1) })
@@ -112,7 +113,7 @@ import Testing
     #expect(world.replicas[0].low >= .zero)
   }
 
-  @Test func `a proof of a checkpoint that is padded costs nobody time or memory`() throws {
+  @Test func `a replica discards the invalid padding in a checkpoint certificate`() throws {
     var testCluster = TestCluster()
     try testCluster.isolate(r3)
     for text in ["a", "b"] { try testCluster.request(alice, text) }
@@ -123,7 +124,8 @@ import Testing
     var world = testCluster.world
     let keys = world.replicas.map(\.signer)
     let stable = world.replicas[0].stable
-    // R1 adds a thousand CHECKPOINTs of replicas that do not exist, and of R0 in its own hand.
+    // R1 adds a thousand CHECKPOINTs, signed with its own key, that name either R0 or a nonexistent
+    // replica.
     let padding = (0..<1_000).map {
       Checkpoint(
         sequence: stable.sequence, digest: stable.checkpoints[0].digest,

@@ -4,14 +4,14 @@ import SeedSupport
 @testable import Simulation
 import Testing
 
-@Suite struct `Nothing that a faulty replica sends traps or breaks an invariant` {
+@Suite struct `Fuzzing replicas with Byzantine messages` {
   private static let parts = 4
   private static let runs = 120
   private static let rounds = 60
   private static let perRound = 4
 
   @Test(arguments: 0..<parts)
-  func `whatever arrives, correct replicas answer and stay in agreement`(part: Int) throws {
+  func `correct replicas keep every invariant under fuzzed messages`(part: Int) throws {
     for seed in Seeds.part(part, of: Self.parts, outOf: Self.runs) {
       var storm = RandomWalk(seed: seed)
       storm.injectFaults(rounds: storm.randomSource.number(5...60))
@@ -24,7 +24,7 @@ import Testing
       }
       var judged = 0
       for _ in 0..<Self.rounds {
-        // What it has heard changes as the world goes on.
+        // Rebuild the fuzzer each round, so that it draws on the current state of the simulation.
         var fuzzer = Fuzzer(world, as: storm.randomSource.one(of: faulty), storm.randomSource)
         for _ in 0..<Self.perRound where fuzzer.deliver(in: &world) { judged += 1 }
         storm.randomSource = fuzzer.randomSource
@@ -41,7 +41,7 @@ import Testing
   }
 
   @Test(arguments: 0..<parts)
-  func `nor does anything trap when more than f send it`(part: Int) throws {
+  func `fuzzed messages from more than f replicas cause no trap`(part: Int) throws {
     for seed in Seeds.part(part, of: Self.parts, outOf: Self.runs / 2) {
       var storm = RandomWalk(seed: seed)
       storm.injectFaults(rounds: storm.randomSource.number(5...60))
@@ -53,7 +53,7 @@ import Testing
     }
   }
 
-  @Test func `the highest view there can be is joined and left without a trap`() throws {
+  @Test func `joining the maximum view and timing out there causes no trap`() throws {
     var testCluster = TestCluster()
     for liar in [r1, r2, r3] {
       try testCluster.perform(.silence(liar))
@@ -61,7 +61,7 @@ import Testing
     }
     var world = testCluster.world
     var traceEvents: [TraceEvent] = []
-    // Of the epoch that there is.
+    // This is the highest view number of epoch 0.
     let highest = View(1 << 40 - 1)
     for liar in [r1, r2, r3] {
       let viewChange = ViewChange(

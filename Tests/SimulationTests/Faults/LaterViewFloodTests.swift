@@ -2,8 +2,8 @@ import PBFT
 import Simulation
 import Testing
 
-@Suite struct `Messages for ever later views` {
-  @Test func `take bounded memory, and leave those for the next view in place`() throws {
+@Suite struct `A flood of messages for higher and higher views` {
+  @Test func `a flood of VIEW-CHANGEs uses bounded memory and keeps the one for the next view`() throws {
     var settings = Settings()
     settings.usesMACs = true
     let world = World(Configuration(settings: settings, scheme: .ideal))

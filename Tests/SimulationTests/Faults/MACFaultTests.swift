@@ -47,7 +47,7 @@ import Testing
     "only-to R2", "mute", "slow 3s", "old-timestamps", "two-operations", "huge-timestamp",
     "impatient", "unsigned", "bad-mac to R1", "write-as-read",
   ])
-  func `a faulty client's READ leaves at most once per replica, and harms nobody`(fault: String)
+  func `a faulty client sends at most one READ per replica and does not block others`(fault: String)
     throws
   {
     let start = "misbehave alice \(fault); request alice get y"
@@ -85,7 +85,7 @@ import Testing
   }
 
   @Test(arguments: [false, true])
-  func `a false P claim wins only if f + 1 replicas are Byzantine`(hasAccomplice: Bool) throws {
+  func `a false prepared claim breaks safety only with f + 1 Byzantine replicas`(hasAccomplice: Bool) throws {
     try play(
       "auth=macs",
       """
@@ -115,7 +115,7 @@ import Testing
     ("private-view-change", "view = 1 and sent VIEW-CHANGE R1>* = 0"),
     ("forge-sender R2", "refused authentic and view = 1"),
   ])
-  func `a Byzantine new primary meets the rule that stops it`(fault: String, outcome: String) throws
+  func `each fault of a new primary is rejected or tolerated under MACs`(fault: String, outcome: String) throws
   {
     try play(
       "auth=macs",
@@ -125,7 +125,7 @@ import Testing
       """)
   }
 
-  @Test func `a claim can be altered by hand`() throws {
+  @Test func `the alter command can change a prepared claim in a VIEW-CHANGE`() throws {
     try play(
       "auth=macs",
       """
@@ -136,7 +136,7 @@ import Testing
   }
 
   @Test(arguments: ["misbehave R1 wrong-votes to R3", "forge R1>R3 DECIDED n1 null"])
-  func `one false DECIDED is outvoted`(fault: String) throws {
+  func `one false DECIDED message does not make a lagging replica execute the wrong batch`(fault: String) throws {
     let sent = try play(
       "auth=macs",
       """
@@ -146,7 +146,7 @@ import Testing
     #expect(sent.contains { $0.kind == .decided && $0.digest == Batch.null.digest })
   }
 
-  @Test func `a false reply keeps the form of the true one`() throws {
+  @Test func `a falsified reply keeps its digest form and its tentative or read-only kind`() throws {
     let sent = try play(
       Self.fast,
       """
@@ -161,7 +161,7 @@ import Testing
     #expect(kinds == [.tentative, .read])
   }
 
-  @Test func `a forged answer to a READ counts with the equal ones`() throws {
+  @Test func `a forged reply to a READ counts towards the quorum if its result matches`() throws {
     try play(
       "reads=fast",
       """
@@ -196,7 +196,7 @@ import Testing
     ("auth=macs", "forge R0>R1 NEW-KEY v0", "cannot be forged"),
     ("auth=macs", "forge R0>R1 VIEW-CHANGE v1 stable n5 bogus from R1", "no CHECKPOINTs"),
   ])
-  func `a fault that the settings rule out is refused with the reason`(
+  func `a fault that is incompatible with the settings is rejected with a reason`(
     settings: String, command: String, reason: String
   ) throws {
     let scenario = try Scenario(parsing: "world seed=1 \(settings)\n\(command)")

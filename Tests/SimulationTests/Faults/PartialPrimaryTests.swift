@@ -2,13 +2,13 @@ import PBFT
 import Simulation
 import Testing
 
-@Suite struct `A primary that serves some and not others (§4.2, §4.4)` {
-  @Test func `a backup in the dark catches up, and the others never stop`() throws {
+@Suite struct `A primary that withholds, censors or delays (§4.2, §4.4)` {
+  @Test func `a backup denied PRE-PREPAREs catches up by state transfer without a view change`() throws {
     var testCluster = TestCluster(clientTimeout: .seconds(10))
     try testCluster.misbehave(r0, .withhold, .message(.prePrepare), to: [r3])
     try testCluster.request(alice, "a")
     try testCluster.run(600)
-    // R0 votes: R0, R1 and R2 are 2f + 1.
+    // R0 still sends COMMITs, so R0, R1 and R2 form a quorum of 2f + 1.
     #expect(testCluster.executed(by: r1) == ["1:alice/1"])
     #expect(testCluster.executed(by: r2) == ["1:alice/1"])
     #expect(testCluster.answers(to: alice).count == 1)
@@ -18,7 +18,8 @@ import Testing
 
     try testCluster.request(bob, "b")
     try testCluster.run(600)
-    // n = 2 = K: the checkpoint is stable at the others, whose log it is gone from.
+    // Checkpoint 2 is stable at the other replicas, which have discarded the log entries that R3
+    // lacks.
     #expect(testCluster.replica(r1).low == SequenceNumber(2))
     #expect(testCluster.executed(by: r3).isEmpty)
     try testCluster.run(until: .executed(2, by: r3))
@@ -29,7 +30,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `were R0 not to vote, two backups would prepare and not commit`() throws {
+  @Test func `two backups prepare but cannot commit if the primary also withholds its COMMIT`() throws {
     var testCluster = TestCluster(clientTimeout: .seconds(10))
     try testCluster.misbehave(r0, .withhold, .message(.prePrepare), to: [r3])
     try testCluster.misbehave(r0, .withhold, .message(.commit))
@@ -44,7 +45,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `a number left out stops execution until a new view fills it`() throws {
+  @Test func `a skipped sequence number stops execution until a new view fills it`() throws {
     var testCluster = TestCluster()
     try testCluster.request(alice, "a")
     try testCluster.run(600)
@@ -66,7 +67,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `a proposal at H + 1 gets into no log`() throws {
+  @Test func `a PRE-PREPARE just above the high watermark is rejected and not logged`() throws {
     var testCluster = TestCluster()
     try testCluster.misbehave(r0, .beyondWindow)
     let before = testCluster.world.replicas
@@ -81,15 +82,15 @@ import Testing
     #expect(testCluster.selections(of: 1) == [[]])
   }
 
-  @Test func `who censors a client is replaced, and the client served`() throws {
+  @Test func `a primary that censors a client is replaced, and the client is then served`() throws {
     var testCluster = TestCluster()
     try testCluster.misbehave(r0, .censor, .client(alice))
     try testCluster.request(bob, "b")
     try testCluster.request(alice, "a")
     try testCluster.run(900)
-    // The others are served as if nothing were.
+    // Bob is served normally while alice is censored.
     #expect(testCluster.allAnswers == ["bob/1 b"])
-    // Once alice broadcasts, the timers of the backups run on her request.
+    // Once alice broadcasts her request, the backups start their view-change timers.
     try testCluster.run(400)
     for backup in [r1, r2, r3] {
       #expect(testCluster.replica(backup).waiting.map(\.request.client) == [alice])
@@ -105,29 +106,31 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `ordering just below T is never punished, and throughput falls to 1 in T`() throws {
+  @Test func `a primary that delays just under the timeout slows requests but is not replaced`() throws {
     var testCluster = TestCluster(checkpointInterval: 5, logSize: 10)
     try testCluster.misbehave(r0, .slow, .time(.milliseconds(1_800)))
     for round in 0..<8 { try testCluster.request(alice, "\(round)") }
     try testCluster.run(until: .accepted(alice, 8))
-    // No view change, however long it goes on.
+    // The delays never trigger a view change.
     #expect(testCluster.world.replicas.allSatisfy { $0.view == v0 && $0.isActive })
     #expect(testCluster.held(.timeout).isEmpty)
-    // 1.8 s of pause, just below T = 2 s, and five times 60 ms of latency; honestly just those.
+    // Each request takes the primary's 1.8 s delay (the timeout is 2 s) plus five message delays of
+    // 60 ms.
     let times = [0] + testCluster.acceptTimes
     #expect(zip(times, times.dropFirst()).map { $1 - $0 } == Array(repeating: 2_100, count: 8))
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `a timer runs on one request, so two waiting clients bound the pause`() throws {
+  @Test func `executing another client's request does not restart a backup's timer`() throws {
     var testCluster = TestCluster(clientTimeout: .seconds(100))
     try testCluster.misbehave(r0, .slow, .time(.milliseconds(1_800)))
     try testCluster.request(alice, "a")
     try testCluster.request(bob, "b")
-    // The backups know of bob only, whose request is ordered second.
+    // Only bob broadcasts to the backups, and the primary orders his request second.
     try testCluster.perform(.fire(.client(bob), .retry))
     try testCluster.run(until: .and(.accepted(alice), .accepted(bob)))
-    // Alice's is executed in time; that restarts no timer, and bob's comes 3.6 s after it began.
+    // Alice's request executes in time but restarts no timer. Bob's request would take 3.6 s, which
+    // exceeds the timeout.
     #expect(testCluster.phase(r1, 1, in: 0) == "committed alice/1")
     #expect(
       Set(testCluster.held(.timeout)).isSubset(of: [r1, r2, r3])
@@ -136,7 +139,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `ordering slower than T is punished`() throws {
+  @Test func `a primary that delays longer than the timeout is replaced`() throws {
     var testCluster = TestCluster()
     try testCluster.misbehave(r0, .slow, .time(.milliseconds(4_000)))
     try testCluster.request(alice, "a")

@@ -4,13 +4,13 @@ import SeedSupport
 import Simulation
 import Testing
 
-/// Worlds with at most f replicas that misbehave in every way of the catalogue, in random combinations.
-@Suite struct `Random villains (§3, §4.5)` {
+/// Runs clusters in which at most f replicas have random combinations of the catalogued faults.
+@Suite struct `Random Byzantine replicas (§3, §4.5)` {
   static let parts = 8
   static let count = 640
 
   @Test(arguments: 0..<parts)
-  func `do no harm, and what was asked for is done once they are silent`(part: Int) {
+  func `f Byzantine replicas break no invariant, and requests finish once they fall silent`(part: Int) {
     var executions = 0
     var kinds: Set<FaultKind> = []
     for seed in Seeds.part(part, of: Self.parts, outOf: Self.count) {
@@ -55,13 +55,14 @@ private struct RandomByzantineRun {
     var others = cluster.replicas
     var faulty: [ReplicaID] = []
     for _ in 0..<randomSource.number(1...cluster.faultsTolerated) {
-      // The first primaries are the most interesting ones.
+      // Favour the primaries of the earliest views, whose faults matter most.
       faulty.append(
         others.remove(at: randomSource.chance(50) ? 0 : randomSource.below(others.count)))
     }
     self.faulty = faulty
     self.randomSource = randomSource
-    // Guilty from the start: what they did before is no fact about correct replicas.
+    // Mark these replicas as faulty from the start, so that the invariant checker never counts
+    // their actions as correct.
     for replica in faulty { attempt(.misbehave(replica, FaultSpecification(.byHand))) }
   }
 
@@ -109,7 +110,10 @@ private struct RandomByzantineRun {
     attempt(.heal(nil))
   }
 
-  /// Says what has not been done within so many seconds, or nil.
+  /// Runs until the clients' requests are complete.
+  ///
+  /// Returns nil on success, or a description of the state if `seconds` plus four view-change
+  /// timeouts pass first.
   mutating func checkLiveness(within seconds: Int) -> String? {
     let wanted = world.clients.map(\.lastTimestamp)
     let patience = world.correct.map { world.replicas[$0.index].timeout.microseconds }.max() ?? 0

@@ -4,7 +4,7 @@ import SeedSupport
 import Simulation
 import Testing
 
-@Suite struct `Random worlds with twins, faulty clients and alterations by hand` {
+@Suite struct `Random runs with twin replicas, faulty clients and altered messages` {
   private static let parts = 4
   private static let runs = 80
 
@@ -48,7 +48,7 @@ import Testing
       let place = randomSource.below(3)
       if place < 2 { groups[place].append(.client(client.id)) }
     }
-    // Groups without members are no groups.
+    // If either group is empty, create the twin without groups.
     if groups.contains([]) { groups = [] }
     _ = try world.perform(.twin(faulty, groups))
     let misconduct = randomSource.one(of: [
@@ -69,7 +69,8 @@ import Testing
           .withheld,
           .repeated(after: .milliseconds(randomSource.below(900))), .stale, .corrupt,
         ])
-        // Refused for what a correct sender has signed.
+        // The command may be rejected, because a message signed by a correct sender cannot be
+        // altered.
         _ = try? world.perform(.alter(.number(message.id), change))
         _ = try? world.perform(.duplicate(.number(max(1, message.id - randomSource.below(60)))))
       }

@@ -3,10 +3,10 @@ import Testing
 
 @testable import Simulation
 
-@Suite struct `Two copies whose company changes` {
+@Suite struct `Changing which peers each copy of a twinned replica reaches` {
   private let setting = "latency=60ms scheme=ideal clients=2"
 
-  @Test func `other groups, and both copies stay what they were`() throws {
+  @Test func `changing a twin's groups preserves the state and timers of both copies`() throws {
     var page = try ScenarioHarness(
       setting,
       """
@@ -22,7 +22,7 @@ import Testing
     #expect(page.world.replicas[3] == first && page.world.twin(of: ReplicaID(3)) == second)
     #expect(page.world.pendingTimers == alarms && page.world.faultCount == 1)
 
-    // From now on it is the first copy that R0 and R2 reach.
+    // After the swap, R0 and R2 reach the first copy of R3.
     try page.play("request bob append x b\nrun until bob/1 accepted within 60s\nrun 200ms")
     #expect(page.world.replicas[3].log.slots.contains { !$0.commits.isEmpty })
     #expect(page.world.violations.isEmpty)
@@ -30,7 +30,7 @@ import Testing
     #expect(page.world.twin(of: ReplicaID(3)) != nil)
   }
 
-  @Test func `a link can be cut for one copy, and is as ever once there is one again`() throws {
+  @Test func `a link fault can target one twin copy and is removed with that copy`() throws {
     #expect(throws: CommandError.self) { _ = try ScenarioHarness(setting, "cut R0>R3'") }
     var page = try ScenarioHarness(
       setting, "twin R3\ncut R0>R3'\nrequest alice append x a\nrun 200ms")
@@ -46,7 +46,7 @@ import Testing
     #expect(page.world.twin(of: ReplicaID(3))?.log[SequenceNumber(1)]?.prePrepare == nil)
     #expect(page.faults == ["cut R0>R3'"] && page.world.linkFaults.isEmpty)
 
-    // What is said of R3 is said of both copies.
+    // A link fault that names R3 applies to both of its copies.
     try page.play("cut R1>R3\nheal R1>R3'")
     #expect(
       page.world.networkFaults.last?.links == [Link(.replica(ReplicaID(1)), .replica(ReplicaID(3)))]

@@ -2,12 +2,12 @@ import PBFT
 @testable import Simulation
 import Testing
 
-@Suite struct `One replica as two honest copies with one key` {
+@Suite struct `Twins: one replica running as two honest copies with the same key` {
   private func twin(
     _ replica: ReplicaID, _ first: [Principal], _ second: [Principal]
   ) -> Command { .twin(replica, [first, second]) }
 
-  @Test func `twins of the primary equivocate without any code that lies`() throws {
+  @Test func `twins of the primary equivocate while running only honest code`() throws {
     let seven = try #require(Cluster(replicaCount: 7))
     var testCluster = TestCluster(cluster: seven)
     let upper = (1...3).map { Principal.replica(ReplicaID($0)) }
@@ -19,7 +19,7 @@ import Testing
 
     #expect(testCluster.phase(r1) == "pre-prepared alice/1")
     #expect(testCluster.phase(ReplicaID(4)) == "pre-prepared bob/1")
-    // Three PREPAREs on either side: 2f = 4 are needed.
+    // Each group has only three PREPAREs, and 2f = 4 are needed.
     #expect(testCluster.world.replicas.allSatisfy { $0.lastExecuted == .zero })
     try testCluster.run(until: .and(.accepted(alice), .accepted(bob)))
     try testCluster.run(until: .executed(2))
@@ -31,7 +31,7 @@ import Testing
     #expect(testCluster.world.faultCount == 1)
   }
 
-  @Test func `with four, one side commits with the vote of its copy, and the rest follows`() throws
+  @Test func `with a twinned primary of four, the larger group commits and the rest follow`() throws
   {
     var testCluster = TestCluster()
     try testCluster.perform(
@@ -62,17 +62,17 @@ import Testing
     #expect([r0, r1, r2].allSatisfy { testCluster.replica($0).low == SequenceNumber(4) })
     #expect(testCluster.world.violations.isEmpty)
     if !apart {
-      // Both hear everybody, so both have executed everything.
+      // Without groups both copies receive every message, so both have executed every request.
       #expect(testCluster.world.twin(of: r3)?.state == testCluster.replica(r0).state)
       #expect(testCluster.replica(r3).state == testCluster.replica(r0).state)
     }
   }
 
-  @Test func `each copy has its own latency, its own timers and its own life`() throws {
+  @Test func `twin copies have independent state and timers until the twin is removed`() throws {
     var testCluster = TestCluster()
     try testCluster.perform(
       .twin(r3, [[.client(alice)], [.replica(r0), .replica(r1), .replica(r2)]]))
-    // Only the first copy hears alice, and nobody else reaches it: its timer runs alone.
+    // The first copy receives messages only from alice, so it alone times out.
     try testCluster.request(alice, "a")
     try testCluster.perform(.fire(.client(alice), .retry))
     try testCluster.run(5_000)
@@ -86,7 +86,7 @@ import Testing
     #expect(testCluster.world.inFlight.allSatisfy { !$0.toTwin })
     #expect(testCluster.world.pendingTimers.allSatisfy { !$0.isTwin })
     #expect(testCluster.world.isFaulty(r3))
-    // What the second copy had got goes to the one that is left when it comes again.
+    // A duplicate of a message sent to the removed copy goes to the remaining copy.
     let last = try #require(
       testCluster.traceEvents.compactMap { traceEvent -> Int? in
         if case .ofTwin(.receive(let id, .checkpoint, _, _, _)) = traceEvent.kind {
@@ -105,7 +105,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `twins of two of four fork the cluster: f is exceeded`() throws {
+  @Test func `twinning two of four replicas exceeds f and breaks agreement`() throws {
     var testCluster = TestCluster(clients: 2)
     for replica in [r0, r3] {
       try testCluster.perform(
@@ -114,7 +114,8 @@ import Testing
     #expect(testCluster.world.faultCount == 2)
     try testCluster.request(alice, "a")
     try testCluster.request(bob, "b")
-    // The network keeps the two worlds apart: the first copies hear of A only, the second of B only.
+    // Drop messages so that the first copies see only alice's request and the second copies only
+    // bob's.
     for _ in 0..<200 {
       for message in testCluster.world.inFlight
       where message.to == .replica(r0) || message.to == .replica(r3) {
@@ -131,7 +132,7 @@ import Testing
     #expect(testCluster.world.violations.contains { $0.invariant == .agreement })
   }
 
-  @Test func `a second copy is refused where there can be none`() throws {
+  @Test func `the twin command rejects an existing twin, a crashed replica and invalid groups`() throws {
     var testCluster = TestCluster()
     try testCluster.perform(.twin(r3, []))
     var refusal = #expect(throws: CommandError.self) { try testCluster.perform(.twin(r3, [])) }

@@ -3,9 +3,10 @@ import Testing
 
 @testable import Simulation
 
-/// Branches that parted from each other, one after the other, each after a few hundred steps.
+/// Tests histories in which each branch forks from the previous one after a few hundred steps.
 @Suite struct `A chain of branches` {
-  /// Each parts this many steps after the last.
+  /// Returns a history with `count` nested branches, each forking about `steps` steps after the
+  /// previous one.
   private func chain(_ count: Int, every steps: Int) throws -> History {
     var history = History(Configuration(seed: 1, scheme: .ideal))
     try history.perform(.run(.seconds(5)))
@@ -20,7 +21,7 @@ import Testing
   }
 
   @Test(arguments: [(1, 600), (2, 1_023), (30, 300), (20, 700)])
-  func `is never far from a world that is kept`(count: Int, steps: Int) throws {
+  func `every step in a chain of branches has a nearby snapshot`(count: Int, steps: Int) throws {
     let history = try chain(count, every: steps)
     #expect(history.branches.count == count + 1)
     for step in stride(from: 0, through: history.end, by: 50) {
@@ -29,7 +30,7 @@ import Testing
   }
 
   @Test(arguments: [(1, 600), (2, 1_023), (12, 300)])
-  func `is gone back along by time as by steps`(count: Int, steps: Int) throws {
+  func `going back by a duration finds the right step across a chain of branches`(count: Int, steps: Int) throws {
     let history = try chain(count, every: steps)
     var walker = history
     walker.seek(0)
@@ -47,7 +48,7 @@ import Testing
     }
   }
 
-  @Test func `has its landmarks where each step has them`() throws {
+  @Test func `searching for a navigation target across branches matches a step-by-step scan`() throws {
     var history = try chain(12, every: 150)
     for landmark: NavigationTarget in [.fault, .checkpoint, .timeout, .view] {
       let marked = (1...history.end).filter { history.marks(of: $0).isLandmark(landmark) }

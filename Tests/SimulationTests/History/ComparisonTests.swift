@@ -2,9 +2,10 @@ import PBFT
 import Simulation
 import Testing
 
-/// Two moments side by side.
-@Suite struct `Two moments side by side` {
-  /// Ten requests; a crash of R2 after step 20 on one branch, none on the other; both go on to the same time.
+@Suite struct `Comparing two points in a history` {
+  /// Returns a history under steady load with two branches.
+  ///
+  /// R2 crashes after step 20 on the second branch only.
   private static func history() throws -> History {
     var history = History(Configuration(scheme: .ideal))
     try history.perform(.load(every: .milliseconds(100)))
@@ -15,7 +16,7 @@ import Testing
     return history
   }
 
-  @Test func `a moment does not differ from itself, nor from where two branches part`()
+  @Test func `a step compares equal to itself, and two branches compare equal at their fork`()
     throws
   {
     let history = try Self.history()
@@ -29,7 +30,7 @@ import Testing
     #expect(parting.parting == 20 && parting.isEqual)
   }
 
-  @Test func `the first step after the parting differs in the crash and in nothing else`()
+  @Test func `one step after the fork, the comparison shows the crash but equal views and values`()
     throws
   {
     let history = try Self.history()
@@ -44,7 +45,7 @@ import Testing
   }
 
   @Test(arguments: [nil, 5, 40, 10_000])
-  func `every fact is that of the world at its moment`(_ steps: Int?) throws {
+  func `each side of a comparison matches the simulation at that step`(_ steps: Int?) throws {
     let history = try Self.history()
     let moments = Comparison.moments(history, branches: 1, 0, after: steps)
     let comparison = Comparison(history, moments.left, moments.right)
@@ -76,7 +77,7 @@ import Testing
     }
   }
 
-  @Test func `left and right may be exchanged`() throws {
+  @Test func `swapping the two sides mirrors the comparison`() throws {
     let history = try Self.history()
     let moments = Comparison.moments(history, branches: 0, 1, after: nil)
     let one = Comparison(history, moments.left, moments.right)
@@ -85,7 +86,7 @@ import Testing
     #expect(one.replicas.map(\.left) == other.replicas.map(\.right))
   }
 
-  @Test func `the marks along a line, by stretches, are those of its steps one by one`()
+  @Test func `the marks of a range of steps are the union of each step's marks`()
     throws
   {
     let history = try Self.history()

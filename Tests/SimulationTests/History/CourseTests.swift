@@ -3,8 +3,8 @@ import SeedSupport
 import Simulation
 import Testing
 
-/// What a value has been, against a look at every moment of the line.
-@Suite struct `The course of a value` {
+/// Compares the recorded changes of watched values with a scan of every step.
+@Suite struct `The history of a watched value` {
   private static let watchExpressions: [WatchExpression] = (0..<4).flatMap { index in
     let quantities: [WatchExpression.Quantity] = [
       .view, .low, .high, .executed, .status, .phase(SequenceNumber(2)), .value(key: "x"),
@@ -12,7 +12,8 @@ import Testing
     return quantities.map { WatchExpression(ReplicaID(index), $0) }
   }
 
-  /// A crash, a view change and checkpoints, and another branch that parts before them.
+  /// Returns a history with a primary crash, a view change and checkpoints, plus a branch that
+  /// forks before the crash.
   private func story(_ seed: UInt64) throws -> History {
     var settings = Settings()
     settings.checkpointInterval = 2
@@ -32,11 +33,13 @@ import Testing
     return history
   }
 
-  /// Of each gauge the values at the moments at which they came to be, the newest first.
+  /// Returns the changes of each watch expression, newest first, found by evaluating it at every
+  /// step.
   private func plain(_ history: History) -> [[String]] {
     var changes = [[String]](repeating: [], count: Self.watchExpressions.count)
     var last = [WatchExpression.Value?](repeating: nil, count: Self.watchExpressions.count)
-    // One after the other: to go to a moment from elsewhere does again all that led there.
+    // Visit the steps in order, because seeking to an arbitrary step replays the steps that lead to
+    // it.
     var line = history
     for step in 0...history.step {
       line.seek(step)
@@ -53,7 +56,7 @@ import Testing
   }
 
   @Test(arguments: [1, 2, 3] as [UInt64])
-  func `is told as it was, wherever one goes`(seed: UInt64) throws {
+  func `the recorded changes of a watched value are correct on any branch and step`(seed: UInt64) throws {
     var history = try story(seed)
     var course = WatchHistory(Self.watchExpressions)
     var changes = 0
@@ -73,7 +76,7 @@ import Testing
     #expect(changes > 100)
   }
 
-  @Test func `leads back to where it changed last, and on to where it changes next`() throws {
+  @Test func `navigation finds the previous and next change of a watched value`() throws {
     var history = try story(4)
     history.go(to: 0)
     history.seek(history.end)

@@ -3,8 +3,8 @@ import Testing
 
 @testable import Simulation
 
-/// What is kept grows with the steps and the branches, and with nothing else.
-@Suite struct `What a history keeps` {
+/// A history's memory use must grow only with its steps and branches.
+@Suite struct `Memory use of a history` {
   private func history(steps: Int, limit: Int = History.ordinaryLimit) throws -> History {
     var history = History(Configuration(scheme: .ideal), limit: limit)
     try history.perform(.load(every: .milliseconds(300)))
@@ -12,7 +12,7 @@ import Testing
     return history
   }
 
-  @Test func `without its past nothing grows, and the same happens`() throws {
+  @Test func `a history without a past runs identically and stores no steps`() throws {
     let known = try history(steps: 12_000)
     let observations: [World.Records] = [.everything, .everything.subtracting(.memory)]
     for observing in observations {
@@ -39,7 +39,7 @@ import Testing
     }
   }
 
-  @Test func `without its past there is no way back, and no way to lose the present`() throws {
+  @Test func `a history without a past rejects time travel and keeps its current state`() throws {
     var history = History(withoutPast: Configuration(scheme: .ideal))
     try history.perform(.request(alice, .get(key: "x")))
     try history.perform(.forward(20))
@@ -59,15 +59,15 @@ import Testing
     #expect(history.traceEvents(of: 3).isEmpty && history.traceEvents(in: 1...20).isEmpty)
   }
 
-  @Test func `a load asks for one key, and its value stays a number`() throws {
+  @Test func `the generated load updates a single numeric key`() throws {
     let store = try history(steps: 12_000).world.replicas[0].state.store
     #expect(store.entries.map(\.key) == ["count"])
     #expect(store["count"].flatMap(Int.init) ?? 0 > 300)
   }
 
-  @Test func `thousands of short branches keep no world each, and count against the limit`() throws
+  @Test func `short branches store no snapshots and count towards the history limit`() throws
   {
-    // They part just before a snapshot is taken.
+    // The branches fork just before a step at which a snapshot is taken.
     let fork = 2 * History.stride - 2
     var history = try history(steps: 2_500, limit: 4_000)
     let worlds = history.branches[0].snapshots.count
@@ -86,13 +86,14 @@ import Testing
     }
     #expect(opened > 100 && opened <= free / Branch.weight)
     #expect(history.branches.map(\.snapshots.count).reduce(0, +) == worlds)
-    // Each has a name of its own, under which it is found, and the same deed leads to it again.
+    // Each branch has a unique name for look-up, and repeating its first command re-enters the
+    // branch.
     #expect(history.branches[1...].map(\.name) == ["delay"] + (2...opened).map { "delay-\($0)" })
     #expect(history.index(named: "DELAY-77") == 77)
     history.go(to: 0, step: fork)
     try history.perform(.delay(LinkPattern(from: nil, to: nil), by: .milliseconds(77)))
     #expect(history.branch == 77)
-    // What is forgotten makes room, also for its name.
+    // Deleting a branch frees both its capacity and its name.
     try history.perform(.goTo(step: nil, branch: "main"))
     for name in ["delay-5", "delay-9"] { try history.perform(.forget(name)) }
     history.seek(fork)
@@ -102,7 +103,7 @@ import Testing
     #expect(history.branches[history.branch].name == "delay-5")
   }
 
-  @Test func `a branch that goes on keeps its worlds, and any moment of it is found`() throws {
+  @Test func `a long branch stores snapshots and can reconstruct its steps`() throws {
     var history = try history(steps: 2_000)
     for fork in [1_000, 1_500, 1_600] {
       history.go(to: 0, step: fork)

@@ -2,7 +2,7 @@ import PBFT
 import Simulation
 import Testing
 
-@Suite struct `A history is a tree with names, notes, breakpoints and an end` {
+@Suite struct `History branches, limits, notes and breakpoints` {
   private func story(limit: Int = History.ordinaryLimit) throws -> History {
     var history = History(Configuration(seed: 7, scheme: .ideal), limit: limit)
     try history.perform(.request(alice, .append(key: "x", value: "a")))
@@ -14,7 +14,7 @@ import Testing
 
   // MARK: Branches
 
-  @Test func `a branch is called after what began it, and no two have one name`() throws {
+  @Test func `each branch gets a unique name derived from its first command`() throws {
     var history = try story()
     try history.perform(.goTo(step: 3, branch: nil))
     try history.perform(.crash(r2))
@@ -37,7 +37,7 @@ import Testing
     ) { try history.perform(.goTo(step: nil, branch: "drop-9")) }
   }
 
-  @Test func `the same command again re-enters the branch that has it, from whatever line`() throws
+  @Test func `repeating a command at the same step re-enters its existing branch`() throws
   {
     var history = try story()
     history.seek(4)
@@ -47,13 +47,14 @@ import Testing
     history.go(to: 0, step: 4)
     try history.perform(.crash(r1))
     #expect(names(history) == ["main", "crash-R0", "crash-R1"])
-    // From the first line, and from the line of a branch that parted at the same moment.
+    // Try it from the main branch, and from a sibling branch that forked at the same step.
     for line in [0, 2] {
       history.go(to: line, step: 4)
       try history.perform(.crash(r0))
       #expect(history.branch == 1 && history.step == 5 && history.end == end)
     }
-    // Before the fork a branch's line is its parent's: what is done there parts from the parent.
+    // The steps before a fork belong to the parent, so a command issued there forks from the
+    // parent.
     history.go(to: 2, step: 2)
     try history.perform(.crash(r3))
     #expect(history.branches[3].parent == 0 && history.branches[3].fork == 2)
@@ -62,7 +63,7 @@ import Testing
     #expect(history.branch == 2 && history.branches.count == 4)
   }
 
-  @Test func `two lines have in common what was before they parted`() throws {
+  @Test func `the last common step of two branches is the step where they diverge`() throws {
     var history = try story()
     history.seek(6)
     try history.perform(.crash(r0))
@@ -85,7 +86,7 @@ import Testing
     }
   }
 
-  @Test func `a summary tells the highest view, what was executed, and what was violated`() throws {
+  @Test func `a branch summary reports the highest view, last execution and violation count`() throws {
     var history = try story()
     #expect(history.summary(of: 0).view == View(0) && history.summary(of: 0).executed == n1)
     history.seek(1)
@@ -97,7 +98,7 @@ import Testing
     #expect(summary.time > history.summary(of: 0).time)
   }
 
-  @Test func `a branch that is forgotten takes with it what parted from it, and nothing else`()
+  @Test func `deleting a branch deletes its descendants and no other branch`()
     throws
   {
     var history = try story()
@@ -129,9 +130,9 @@ import Testing
     }
   }
 
-  // MARK: Its end
+  // MARK: Limits
 
-  @Test func `a history that is full says so, and goes on once a branch is forgotten`() throws {
+  @Test func `a full history rejects new steps until a branch is deleted`() throws {
     var history = try story(limit: 40)
     let first = history.end
     try #require(first < 40)
@@ -147,7 +148,7 @@ import Testing
     let here = history.world
     #expect(throws: full) { try history.perform(.crash(r1)) }
     #expect(history.world == here)
-    // The known steps can still be visited.
+    // Steps that are already recorded can still be visited.
     history.go(to: 0, step: 2)
     try history.perform(.step)
     #expect(history.step == 3 && history.branch == 0)
@@ -156,7 +157,7 @@ import Testing
     #expect(history.stepCount == first + 1)
   }
 
-  @Test func `what never becomes true is not waited for for ever`() throws {
+  @Test func `running until an unreachable condition stops at the event limit`() throws {
     var history = try story()
     try history.perform(.load(every: .milliseconds(40)))
     let step = history.step
@@ -180,7 +181,7 @@ import Testing
 
   // MARK: Notes
 
-  @Test func `a note belongs to its moment, on every line that passes there`() throws {
+  @Test func `a note is visible on every branch that contains its step`() throws {
     var history = try story()
     history.seek(5)
     try history.perform(.note("here it begins"))
@@ -206,7 +207,7 @@ import Testing
 
   // MARK: Breakpoints
 
-  @Test func `a breakpoint stops runs in both directions at the same moments`() throws {
+  @Test func `a breakpoint stops forward and backward runs at the same step`() throws {
     var history = try story()
     let prepared = Condition.phase(.prepared, n1, nil, .replica(r1))
     let executed = Condition.executed(n1, nil, .anyCorrect)
@@ -231,9 +232,9 @@ import Testing
       #expect(history.step == place && history.stoppedAt == condition)
     }
     try history.perform(.backFor(.seconds(9)))
-    // The last moment at that time: the request was made at once.
+    // Step 1 is the last step at time zero, because the request was made immediately.
     #expect(history.step == 1 && history.stoppedAt == nil)
-    // So many steps are so many steps.
+    // Moving by a fixed number of steps ignores breakpoints.
     try history.perform(.forward(second))
     #expect(history.step == second + 1 && history.stoppedAt == nil)
     try history.perform(.breakOff(executed))
@@ -249,7 +250,7 @@ import Testing
     #expect(history.breakpoints.isEmpty)
   }
 
-  @Test func `running on in the past ends where nothing more is due, and parts from nothing`()
+  @Test func `running forward from a past step creates no new branch`()
     throws
   {
     var history = try story()
@@ -260,7 +261,7 @@ import Testing
     #expect(history.branches.count == 1 && history.world.now <= Instant(microseconds: 1_000_000))
   }
 
-  @Test func `what cannot be gone back to is said`() throws {
+  @Test func `navigating to an unreachable step gives a specific error`() throws {
     var history = try story()
     let end = history.end
     #expect(
@@ -289,7 +290,7 @@ import Testing
     #expect(throws: CommandError.self) { try history.perform(.next(.at(ReplicaID(9)))) }
   }
 
-  @Test func `every event at a replica is found from both sides`() throws {
+  @Test func `navigation finds every event at a replica, forwards and backwards`() throws {
     var history = try story()
     var forwards: [Int] = []
     history.seek(0)

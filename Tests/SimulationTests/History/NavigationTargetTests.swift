@@ -4,8 +4,9 @@ import SeedSupport
 import Simulation
 import Testing
 
-@Suite struct `What matters` {
-  /// Requests over links that lose a part, a crash and a restart: much is sent again, and much comes twice.
+@Suite struct `Navigating to significant events` {
+  /// Returns a history with lossy links, a crash and a restart, which contains many retransmissions
+  /// and duplicates.
   private func storm(_ seed: UInt64) throws -> History {
     var history = History(Configuration(seed: seed, scheme: .ideal))
     try history.perform(.load(every: .milliseconds(300)))
@@ -31,7 +32,7 @@ import Testing
   }
 
   @Test(arguments: [1, 2, 3, 4] as [UInt64])
-  func `is stopped at, and nothing that is sent again or tells nothing new`(seed: UInt64) throws {
+  func `jumping to the next event skips retransmissions and duplicates`(seed: UInt64) throws {
     var history = try storm(seed)
     let end = history.end
     var (passed, expected) = (0, [Int]())
@@ -52,7 +53,7 @@ import Testing
     #expect(passed > 5 && !expected.isEmpty)
   }
 
-  @Test func `a search that finds nothing forgets what it computed`() throws {
+  @Test func `a failed forward search leaves the history unchanged`() throws {
     var history = try storm(5)
     let before = history
     let never = Condition.time(Instant(microseconds: 900_000_000_000))
@@ -75,7 +76,7 @@ import Testing
   }
 
   @Test(arguments: 0..<4)
-  func `a correct replica is one that does not count against f`(part: Int) throws {
+  func `the correct replicas are exactly those that do not count towards f`(part: Int) throws {
     for seed in Seeds.part(part, of: 4, outOf: 8) {
       var history = try storm(seed)
       try history.perform(.silence(ReplicaID(Int(seed % 4))))

@@ -2,14 +2,16 @@ import PBFT
 import Simulation
 import Testing
 
-@Suite struct `Running on where one has run before` {
+@Suite struct `Running again over recorded steps` {
   private func start() throws -> History {
     var history = History(Configuration(seed: 7, scheme: .ideal))
     try history.perform(.request(alice, .append(key: "x", value: "a")))
     return history
   }
 
-  /// One request, and twice 130 ms: each run ends between two events, which is a moment of its own.
+  /// Returns a history with one request and two runs of 130 ms.
+  ///
+  /// Each run ends between two events, which adds a step that only advances the clock.
   private func story() throws -> History {
     var history = try start()
     try history.perform(.run(.milliseconds(130)))
@@ -17,7 +19,7 @@ import Testing
     return history
   }
 
-  @Test func `one long run goes along two short ones`() throws {
+  @Test func `one long run reuses the steps of two short runs without branching`() throws {
     var history = try story()
     let (end, world) = (history.end, history.world)
     history.seek(1)
@@ -27,7 +29,7 @@ import Testing
     let condition = Condition.time(world.now)
     try history.perform(.runUntil(condition, within: .seconds(1)))
     #expect(history.branches.count == 1 && history.step == end && history.world == world)
-    // Further than what is known there is something new, at the end of the same line.
+    // Running past the recorded steps extends the same branch.
     history.seek(1)
     try history.perform(.run(.seconds(1)))
     #expect(history.branches.count == 1 && history.end > end)
@@ -48,7 +50,7 @@ import Testing
     #expect(history.step == place && history.stoppedAt == pause)
   }
 
-  @Test func `a run until what never comes stops at a breakpoint, in both directions`() throws {
+  @Test func `a run until an unreachable condition stops at a breakpoint in both directions`() throws {
     var history = try story()
     let never = Condition.crashed(r3)
     let prepared = Condition.phase(.prePrepared, n1, nil, .replica(r1))
@@ -61,21 +63,22 @@ import Testing
     history.seek(history.end)
     try history.perform(.backUntil(never))
     #expect(history.step == place && history.stoppedAt == prepared)
-    // Where both become true at one moment, both directions say so.
+    // If the run's condition and a breakpoint become true at the same step, the breakpoint is
+    // reported in both directions.
     history.seek(1)
     try history.perform(.runUntil(prepared, within: .seconds(1)))
     #expect(history.step == place && history.stoppedAt == prepared)
     history.seek(history.end)
     try history.perform(.backUntil(prepared))
     #expect(history.step == place && history.stoppedAt == prepared)
-    // Behind it there is neither.
+    // Neither the condition nor the breakpoint becomes true at any earlier step.
     #expect(throws: CommandError("the condition did not become true before step \(place)")) {
       try history.perform(.backUntil(never))
     }
     #expect(history.step == place && history.stoppedAt == nil)
   }
 
-  @Test func `what only a person makes is not waited for`() throws {
+  @Test func `searching for the next note or fault does not extend the simulation`() throws {
     var history = try start()
     try history.perform(.load(every: .milliseconds(100)))
     try history.perform(.note("here"))
@@ -99,7 +102,7 @@ import Testing
     }
   }
 
-  @Test func `a moment is looked for no further back than one asks`() throws {
+  @Test func `a backward search does not look before its earliest step`() throws {
     var history = try start()
     try history.perform(.load(every: .milliseconds(50)))
     try history.perform(.forward(2 * History.stride + 100))
@@ -113,7 +116,7 @@ import Testing
     }
   }
 
-  @Test func `two lines end where they end, however far one asks to look`() throws {
+  @Test func `a comparison far past the fork is clamped to the end of each branch`() throws {
     var history = try story()
     history.seek(3)
     try history.perform(.crash(r2))

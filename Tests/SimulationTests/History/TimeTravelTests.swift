@@ -4,13 +4,14 @@ import SeedSupport
 import Simulation
 import Testing
 
-/// Every verb of time, against a tree that keeps every world and looks through all of them.
-@Suite struct `Any way through time leads where a straight run would` {
+/// Compares the time commands with a naive reference tree that stores the state of every step and
+/// searches linearly.
+@Suite struct `Time travel matches a reference history` {
   private static let parts = 4
   private static let runs = 24
 
   @Test(arguments: 0..<parts)
-  func `forwards, backwards and across branches`(part: Int) throws {
+  func `random moves forwards, backwards and across branches match the reference`(part: Int) throws {
     for seed in Seeds.part(part, of: Self.parts, outOf: Self.runs) {
       var walk = RandomHistoryWalk(seed)
       walk.walk(verbs: 50)
@@ -18,7 +19,7 @@ import Testing
     }
   }
 
-  @Test func `also over more steps than lie between two snapshots`() throws {
+  @Test func `time travel matches the reference in a history that spans several snapshots`() throws {
     for seed in Seeds.part(0, of: 1, outOf: 2) {
       var walk = RandomHistoryWalk(seed)
       walk.attempt(.load(every: .milliseconds(60)))
@@ -31,7 +32,7 @@ import Testing
 }
 
 @Suite struct `Looking back over many snapshots` {
-  /// A line of 2,300 steps, and one that parted from it at the second snapshot.
+  /// Returns a history of 2,300 steps with a second branch that forks at step `fork`.
   private func history(partingAt fork: Int) throws -> History {
     var history = History(Configuration(seed: 3, scheme: .ideal))
     try history.perform(.load(every: .milliseconds(50)))
@@ -43,7 +44,7 @@ import Testing
   }
 
   @Test(arguments: [1_023, 1_024, 1_025, 2_048])
-  func `every moment is found as the one at which its time came`(fork: Int) throws {
+  func `a backward search by time finds the right step near snapshots and forks`(fork: Int) throws {
     var history = try history(partingAt: fork)
     let stride = History.stride
     let places = [1, stride - 1, stride, stride + 1, 2 * stride - 1, 2 * stride, 2 * stride + 1]
@@ -51,7 +52,7 @@ import Testing
       history.go(to: branch)
       for place in places + [fork, fork + 1] {
         let time = history.world(at: place).now
-        // The first of the moments that share this time.
+        // Find the first step that has this simulated time.
         var first = place
         while first > 0, history.world(at: first - 1).now == time { first -= 1 }
         let condition = Condition.time(time)
@@ -72,7 +73,7 @@ struct RandomHistoryWalk {
   private(set) var history: History
   private(set) var tree: ReferenceHistory
   private var randomSource: RandomSource
-  /// What has been done, for the failure line.
+  /// The commands performed so far, for failure messages.
   private var said: [String] = []
 
   init(_ seed: UInt64) {
@@ -90,7 +91,7 @@ struct RandomHistoryWalk {
 
   mutating func walk(verbs count: Int) {
     for _ in 0..<count {
-      // A way back more often than a way on, or nothing would ever part.
+      // Move back in time often, because only a command issued in the past creates a branch.
       switch randomSource.below(15) {
       case 0...4: attempt(command)
       case 5: attempt(.step)
@@ -108,7 +109,7 @@ struct RandomHistoryWalk {
     }
   }
 
-  // MARK: What may be done
+  // MARK: Random commands
 
   private var command: Command {
     mutating get {
@@ -161,7 +162,7 @@ struct RandomHistoryWalk {
     }
   }
 
-  // MARK: Doing it twice
+  // MARK: Applying a command to both histories
 
   mutating func attempt(_ command: Command) {
     said.append("\(command)")
@@ -230,7 +231,8 @@ struct RandomHistoryWalk {
 
   // MARK: Comparing
 
-  /// Whether both are at the same moment, in the same world.
+  /// Checks that the history and the reference agree on the command's success, their position and
+  /// the simulation state.
   private func compare(_ mine: Bool, _ plain: Bool) {
     let here = (history.branch, history.step, history.end, history.branches.count)
     if mine != plain || here != (tree.branch, tree.step, tree.end, tree.lines.count) {
@@ -242,14 +244,14 @@ struct RandomHistoryWalk {
     }
   }
 
-  /// Whether both say alike that a run ended at a breakpoint.
+  /// Checks that the history and the reference agree on whether the run ended at a breakpoint.
   private func compareStops() {
     if (history.stoppedAt != nil) != tree.isStopped {
       fail("\(history.stoppedAt as Any) at step \(history.step) after \(said.suffix(6))", seed)
     }
   }
 
-  /// Where every moment was first reached, and what any two lines have in common.
+  /// Checks which branch owns each step, and the last common step of each pair of branches.
   private func checkTree() {
     for branch in tree.lines.indices {
       for (step, node) in tree.lines[branch].enumerated()
@@ -266,7 +268,8 @@ struct RandomHistoryWalk {
     }
   }
 
-  /// Every moment of every branch, with what happened there.
+  /// Compares the tree structure, and the state and events at sampled steps of every branch, with
+  /// the reference.
   mutating func checkEverything() {
     checkTree()
     for branch in tree.lines.indices {

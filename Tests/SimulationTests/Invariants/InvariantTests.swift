@@ -3,7 +3,7 @@ import Testing
 
 @testable import Simulation
 
-/// Each promise of the service, broken on purpose, and kept where nothing is wrong.
+/// Checks that each service invariant detects a deliberate violation and accepts correct behaviour.
 @Suite struct `Invariants of the service` {
   private static let letter = Configuration(scheme: .ideal)
 
@@ -11,7 +11,7 @@ import Testing
     violations.map(\.invariant.name)
   }
 
-  /// A faulty primary proposes one request at two numbers.
+  /// Returns a cluster whose faulty primary has proposed one request at two sequence numbers.
   private func proposedTwice(without rules: RuleSet) throws -> TestCluster {
     var testCluster = TestCluster(clients: 1, rulesOff: rules)
     try testCluster.perform(.silence(r0))
@@ -40,7 +40,8 @@ import Testing
     #expect(right.world.violations.isEmpty)
   }
 
-  /// Two liars answer alice before anybody has executed anything.
+  /// Returns a cluster in which `byzantineReplicas` sent alice a false reply before any replica
+  /// executed her request.
   private func lied(by liars: [ReplicaID]) throws -> TestCluster {
     var testCluster = TestCluster(clients: 1)
     try testCluster.request(alice, "a")
@@ -54,7 +55,7 @@ import Testing
     return testCluster
   }
 
-  @Test func `two liars make a client accept what nobody executed; one does not`() throws {
+  @Test func `a client accepts a false result from two Byzantine replicas but not from one`() throws {
     let wrong = try lied(by: [r2, r3])
     #expect(wrong.answers(to: alice) == ["LIE from R2 R3"])
     let found = try #require(
@@ -67,7 +68,7 @@ import Testing
     #expect(right.world.violations.isEmpty)
   }
 
-  @Test func `what a client never sent is not to be executed, by whomever it is signed`() {
+  @Test func `executing a request that its client never sent is a violation`() {
     var judge = InvariantChecker(settings: Settings(), clients: 1, forgetful: false)
     let own = Self.letter.signer(of: .client(alice))
     let forger = Self.letter.signer(of: .replica(r0))
@@ -81,14 +82,15 @@ import Testing
     #expect(judge.service.executed(n1, 0, asked, "a", r2).isEmpty)
     let forged = judge.service.executed(SequenceNumber(2), 0, request(2, by: forger), "aa", r1)
     #expect(names(forged) == ["only-requested"])
-    // What a faulty replica executes is its own affair.
+    // Executions at a faulty replica are not checked.
     judge.service.markFaulty(r3, at: .start)
     #expect(judge.service.executed(SequenceNumber(3), 0, request(3, by: own), "aaa", r3).isEmpty)
     #expect(
       names(judge.service.executed(SequenceNumber(3), 0, request(3, by: own), "aaa", r2)) == [
         "only-requested"
       ])
-    // A faulty client may have signed it and let it come by another way; nobody else can have.
+    // A faulty client may have signed a request and sent it by another route, but a forged
+    // signature is still a violation.
     judge.service.markFaulty(alice)
     #expect(judge.service.executed(SequenceNumber(4), 0, request(4, by: own), "b", r2).isEmpty)
     #expect(
@@ -97,7 +99,7 @@ import Testing
       ])
   }
 
-  @Test func `checkpoints of correct replicas are equal at a number`() throws {
+  @Test func `different checkpoint digests at two correct replicas are a violation`() throws {
     var judge = InvariantChecker(settings: Settings(), clients: 1, forgetful: false)
     let (n, one, other) = (SequenceNumber(5), Batch.null.digest, Digest.bogus)
     judge.service.markFaulty(r3, at: .start)
@@ -110,7 +112,9 @@ import Testing
     #expect(found.witnesses == [.init(r0, one), .init(r2, other)])
   }
 
-  /// A checkpoint that these replicas have signed, or one of them in the name of all.
+  /// Returns a checkpoint certificate in the names of `signers`.
+  ///
+  /// If `forger` is given, it makes all the signatures.
   private func proof(_ n: Int, of signers: [ReplicaID], by liar: ReplicaID? = nil) -> StableProof {
     let digest = Digest(of: [UInt8(n)])
     return StableProof(
@@ -122,10 +126,10 @@ import Testing
       })
   }
 
-  @Test func `a number counts only above h and up to H, as signed CHECKPOINTs have them`() throws {
+  @Test func `the watermark invariant trusts only valid checkpoint certificates`() throws {
     var judge = InvariantChecker(settings: Settings(), clients: 1, forgetful: false)
     _ = judge.stable(proof(5, of: [r0, r1, r2]), at: r1)
-    // Whatever the replica believes: these prove nothing.
+    // These certificates are invalid, so they do not move the watermarks even if R1 accepts them.
     _ = judge.stable(proof(10, of: [r0, r1]), at: r1)
     _ = judge.stable(proof(10, of: [r0, r1, r2], by: r3), at: r1)
     _ = judge.stable(proof(10, of: [r0, r0, r0]), at: r1)
@@ -143,7 +147,7 @@ import Testing
     #expect(judge.uses(SequenceNumber(99), v0, r2, discards: true).isEmpty)
   }
 
-  @Test func `what is stable was taken by f + 1 correct replicas, with that digest`() throws {
+  @Test func `a stable checkpoint must be held by f + 1 correct replicas`() throws {
     var judge = InvariantChecker(settings: Settings(), clients: 1, forgetful: false)
     let stable = proof(5, of: [r0, r1, r2])
     let digest = try #require(stable.digest)
@@ -155,13 +159,13 @@ import Testing
     judge = InvariantChecker(settings: Settings(), clients: 1, forgetful: false)
     for replica in [r0, r1] { _ = judge.service.took(stable.sequence, digest, replica) }
     #expect(judge.stable(stable, at: r3).isEmpty)
-    // One of the two has lied all the time.
+    // If R1 was faulty from the start, only one correct replica holds the checkpoint.
     judge.service.markFaulty(r1, at: .start)
     found = judge.stable(stable, at: r2)
     #expect(names(found) == ["stable-held"])
   }
 
-  @Test func `each stable checkpoint is told with h and H of its moment, also two at once`() throws
+  @Test func `each stable-checkpoint event carries its own watermarks, even with two in one step`() throws
   {
     let settings = Settings(
       checkpointInterval: 2, logSize: 4, assignAhead: 3, primaries: .permuted(seed: 60))
@@ -193,7 +197,7 @@ import Testing
     #expect(told.values.contains { $0.count == 2 }, "nowhere two at once")
   }
 
-  @Test func `what is forgotten is judged no more, and what is not still is`() {
+  @Test func `a checker that discards old records still checks recent requests`() {
     var judge = InvariantChecker(settings: Settings(), clients: 1, forgetful: true)
     let signer = Self.letter.signer(of: .client(alice))
     var requests: [Request] = []

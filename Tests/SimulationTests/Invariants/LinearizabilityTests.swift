@@ -34,7 +34,8 @@ import Testing
     }
   }
 
-  /// The client accepts the server's result, or a false one.
+  /// Makes the client accept the server's result, or `falseResult` if given, and returns any
+  /// violation.
   private mutating func accept(_ call: Int, _ lie: String? = nil) -> Violation? {
     execute(call)
     time += 1
@@ -42,7 +43,9 @@ import Testing
     return checker.accepted(calls[call].accepted?.result, for: RequestName(calls[call].request))
   }
 
-  /// Tries every order of the calls on the whole store, with and without each unanswered one.
+  /// Returns whether any order of the calls explains their results.
+  ///
+  /// Unanswered calls may be left out.
   private func hasLinearization(_ rest: [Call], from store: KeyValueStore = KeyValueStore()) -> Bool
   {
     guard let deadline = rest.compactMap(\.accepted?.time).min() else { return true }
@@ -55,7 +58,7 @@ import Testing
     }
   }
 
-  @Test func `agrees with a brute-force search on small histories`() {
+  @Test func `the linearizability checker agrees with a brute-force search on small histories`() {
     let operations: [Operation] = [
       .get(key: "x"), .get(key: "x"), .put(key: "x", value: "a"), .put(key: "x", value: "1"),
       .put(key: "x", value: "nil"), .append(key: "x", value: "a"), .add(key: "x", amount: 1),
@@ -78,7 +81,7 @@ import Testing
           let lie = below(5) == 0 ? ["nil", "a", "1", "aa", "2"][below(5)] : nil
           isViolated = run.accept(open.remove(at: below(open.count)), lie) != nil
           isLinearizable = hasLinearization(run.calls)
-          // A verdict may be late only while the checker says that it has not reached every result.
+          // The checker may miss a violation only while it reports that some results are deferred.
           if !isViolated, run.checker.backlog.deferredResults > 0, !open.isEmpty {
             deferrals += 1
           } else if isViolated == isLinearizable {
@@ -93,7 +96,7 @@ import Testing
       "\(verdicts) \(deferrals)")
   }
 
-  @Test mutating func `names a stale read and the write that it missed`() throws {
+  @Test mutating func `a linearizability violation names the stale read and the write that it missed`() throws {
     #expect(accept(send(.put(key: "x", value: "a"))) == nil)
     let found = accept(send(.get(key: "x")), "nil")
     let violation = try #require(found)
@@ -101,7 +104,7 @@ import Testing
     #expect(violation.predecessor?.operation == .put(key: "x", value: "a"))
   }
 
-  @Test(arguments: [64, 512]) mutating func `keeps up with many concurrent operations`(width: Int) {
+  @Test(arguments: [64, 512]) mutating func `the checker finds the one wrong result among many concurrent operations`(width: Int) {
     var open: [Int] = []
     for number in 0..<3 * width {
       open.append(
@@ -116,7 +119,7 @@ import Testing
   }
 
   @Test(arguments: [false, true])
-  mutating func `checks each result at once in a long run`(withStuckCalls: Bool) {
+  mutating func `the checker defers no result in a long run with little concurrency`(withStuckCalls: Bool) {
     let stuck = withStuckCalls ? [send(.get(key: "x")), send(.append(key: "x", value: "!"))] : []
     var last = send(.add(key: "x", amount: 1))
     for _ in 0..<1_000 {
@@ -129,7 +132,7 @@ import Testing
     #expect(accept(last, "7")?.accepted == "7")
   }
 
-  @Test mutating func `gives up only the key that has too many possible orders`() {
+  @Test mutating func `the checker abandons only the key that has too many possible orders`() {
     for letter in "abcdefgh" { send(.append(key: "x", value: "\(letter)"), isFaulty: true) }
     #expect(accept(send(.get(key: "x")), "z") == nil)
     #expect(checker.backlog.abandonedKeys == ["x"])

@@ -28,7 +28,8 @@ import Testing
     return player.history.world
   }
 
-  /// alice's request has been executed tentatively, with result a, at seq 1 by R1 and at seq 2 by R2.
+  /// Returns a checker that has seen alice's request execute tentatively with result "a", at
+  /// sequence number 1 on R1 and at 2 on R2.
   private func tentative() -> ServiceInvariantChecker {
     var service = checker { $0.executesTentatively = true }.service
     let request = append(by: signer)
@@ -43,7 +44,7 @@ import Testing
   }
 
   @Test(arguments: ["a", "ba"])
-  func `an accepted tentative result must be the committed one`(committed: String) {
+  func `an accepted tentative result must equal the committed result`(committed: String) {
     var service = tentative()
     #expect(service.accepted(Timestamp(1), "a", alice).isEmpty)
     #expect(service.executed(n1, .bogus, r0).isEmpty)
@@ -53,7 +54,7 @@ import Testing
   }
 
   @Test(arguments: [false, true])
-  func `it is wrong once other batches commit wherever it was executed`(acceptsFirst: Bool) {
+  func `an accepted tentative result is a violation once other batches take all its slots`(acceptsFirst: Bool) {
     var service = tentative()
     var found = acceptsFirst ? service.accepted(Timestamp(1), "a", alice) : []
     found += service.executed(n1, .bogus, r0)
@@ -67,7 +68,7 @@ import Testing
       ])
   }
 
-  @Test func `a faulty replica's tentative result supports nothing`() {
+  @Test func `a tentative execution at a faulty replica does not justify an accepted result`() {
     var service = tentative()
     for replica in [r1, r2] { service.markFaulty(replica, at: .start) }
     #expect(service.accepted(Timestamp(1), "a", alice).map(\.invariant) == [.clientAgrees])
@@ -84,7 +85,7 @@ import Testing
   }
 
   @Test(arguments: [(true, 5, true), (false, 5, false), (true, 0, false)])
-  func `only a chosen checkpoint that was really taken covers a commit`(
+  func `a NEW-VIEW may omit a committed request only below a genuine checkpoint`(
     wasTaken: Bool, chosen: Int, isCovered: Bool
   ) {
     var checker = checker { $0.usesMACs = true }
@@ -106,7 +107,7 @@ import Testing
       "R2 omits A from Q, although it pre-prepared it before"
     ),
   ])
-  func `a restarted replica must still claim what it voted for`(without: String, text: String)
+  func `a restarted replica's VIEW-CHANGE must still list the requests it voted for`(without: String, text: String)
     throws
   {
     let world = try play(
@@ -131,7 +132,7 @@ import Testing
       "\(sentences)")
   }
 
-  @Test func `a stale read is described, also in the trace`() throws {
+  @Test func `a stale read is reported in both the violation message and the trace`() throws {
     var world = try play(
       """
       world latency=60ms scheme=ideal tentative=on reads=fast without=read-after-roll-back
@@ -166,7 +167,7 @@ import Testing
     #expect(world.linearizabilityBacklog.map { world.formatter.clause($0) } == .some(nil))
   }
 
-  @Test func `linearizable is listed only where it is checked, and leaves out the clock`() throws {
+  @Test func `linearizability is off by default and ignores reads of the clock`() throws {
     #expect(!World(Self.keys).invariants.contains(.linearizable))
     let world = try play(
       "world reads=fast clock=1s scheme=ideal\nrequest alice put x a\nrequest alice get time\nrun 3s"

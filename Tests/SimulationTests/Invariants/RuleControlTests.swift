@@ -2,14 +2,14 @@ import PBFT
 import Simulation
 import Testing
 
-/// What happens without a rule, where that takes few messages; each with its control.
-@Suite struct `An ablation and its control` {
+/// Runs short scenarios twice: with one rule disabled, and as a control with the rule enabled.
+@Suite struct `The effect of disabling one rule` {
   private func world(_ settings: Settings) -> World {
     World(Configuration(settings: settings, clientCount: 2, scheme: .ideal))
   }
 
   @Test(arguments: [true, false])
-  func `a client believes the first reply`(isOff: Bool) throws {
+  func `without the reply quorum, a client accepts a single forged reply`(isOff: Bool) throws {
     var world = world(Settings(rulesOff: isOff ? [.replyQuorum] : []))
     _ = try world.perform(.request(ClientID(0), .append(key: "x", value: "a")))
     let name = RequestName(ClientID(0), Timestamp(1))
@@ -24,7 +24,7 @@ import Testing
   }
 
   @Test(arguments: [true, false])
-  func `one faulty replica moves everybody`(isOff: Bool) throws {
+  func `without the f + 1 join threshold, one faulty replica forces a view change`(isOff: Bool) throws {
     var world = world(Settings(rulesOff: isOff ? [.joinWeak] : []))
     for replica in 0..<3 {
       _ = try world.perform(
@@ -39,7 +39,7 @@ import Testing
   }
 
   @Test(arguments: [true, false])
-  func `with 2f + 1 PREPAREs one silent backup stops everything`(isOff: Bool) throws {
+  func `requiring 2f + 1 PREPAREs lets one silent backup halt the cluster`(isOff: Bool) throws {
     var world = world(Settings(rulesOff: isOff ? [.primaryVotes] : []))
     _ = try world.perform(.silence(ReplicaID(3)))
     _ = try world.perform(.request(ClientID(0), .append(key: "x", value: "a")))
@@ -48,7 +48,7 @@ import Testing
   }
 
   @Test(arguments: [true, false])
-  func `a silent primary is never suspected`(isOff: Bool) throws {
+  func `without the request timer, a silent primary is never replaced`(isOff: Bool) throws {
     var world = world(Settings(rulesOff: isOff ? [.timerOnRequest] : []))
     _ = try world.perform(.silence(ReplicaID(0)))
     _ = try world.perform(.request(ClientID(0), .append(key: "x", value: "a")))
@@ -58,7 +58,7 @@ import Testing
   }
 
   @Test(arguments: [true, false])
-  func `of three replicas one silent stops everything`(isOff: Bool) throws {
+  func `one silent replica halts a cluster of three`(isOff: Bool) throws {
     var world = world(
       Settings(cluster: isOff ? .three : .four, rulesOff: isOff ? [.clusterSize] : []))
     _ = try world.perform(.silence(ReplicaID(2)))

@@ -5,13 +5,15 @@ import Testing
 
 @testable import PBFT
 
-/// The order in which the rules are said to be applied is that of the handlers.
-@Suite struct `The path of a message` {
+/// Checks that `Rule.path(for:)` lists the rules in the order in which the handlers apply them.
+@Suite struct `The order of rule checks on a message` {
   private static let runs = 80
   private static let messages = 400
 
-  /// Whatever refuses a message is switched off until nothing does: each refusal comes later on the path than the last.
-  @Test func `is the order in which it is refused`() {
+  /// Disables each rule that rejects a message until no rule does.
+  ///
+  /// The rejections must follow the order of `Rule.path(for:)`.
+  @Test func `handlers apply rules in the order listed for each message type`() {
     var refusers: [Message.Kind: Set<Rule>] = [:]
     var noticed = 0
     for seed in Seeds.part(0, of: 1, outOf: Self.runs) {
@@ -23,7 +25,8 @@ import Testing
       for _ in 0..<Self.messages {
         let recipient = Recipient(in: world, &fuzzer.randomSource)
         let message = recipient.message(from: &fuzzer)
-        // It has the name of another protocol's message, and no path here.
+        // Skip VR and Multi-Paxos messages, which may share a type name with PBFT messages but not
+        // their rules.
         if case .benign = message { continue }
         let findings = recipient.refusals(of: message)
         refusers[message.kind, default: []].formUnion(findings.map(\.rule))
@@ -31,7 +34,7 @@ import Testing
         if !Self.areInOrder(findings, on: path, message.kind) {
           fail("\(message.kind.rawValue) is refused by \(findings.map(\.rule.name))", seed)
         }
-        // Two rules that had changed places would be noticed.
+        // Check that this test would detect two swapped rules.
         guard let place = path.firstIndex(of: .sameView) else { continue }
         path.swapAt(place, place + 1)
         if !Self.areInOrder(findings, on: path, message.kind) { noticed += 1 }
@@ -50,10 +53,10 @@ import Testing
   }
 }
 
-/// Somebody to whom a message comes.
+/// A randomly chosen replica or client that receives a fuzzed message.
 private struct Recipient {
   let replica: Replica
-  /// Where it is a client.
+  /// The receiving client, or nil if the recipient is `replica`.
   let client: Client?
 
   init(in world: World, _ randomSource: inout RandomSource) {
@@ -61,7 +64,10 @@ private struct Recipient {
     client = randomSource.chance(10) ? randomSource.one(of: world.clients) : nil
   }
 
-  /// Whatever may come from a liar; some of it answers what the recipient has asked for, or has a true V.
+  /// Returns a fuzzed message.
+  ///
+  /// Where possible, a DATA message answers the recipient's pending fetch, and a NEW-VIEW carries
+  /// genuine VIEW-CHANGEs.
   func message(from fuzzer: inout Fuzzer) -> Message {
     if let client { return .reply(fuzzer.reply(to: client.id)) }
     let message = fuzzer.message()
@@ -80,14 +86,15 @@ private struct Recipient {
     }
   }
 
-  /// What it waits for.
+  /// The state or batch that the replica is waiting to fetch, if any.
   private var wanted: FetchItem? {
     if let transfer = replica.transfer { return .state(transfer.sequence, transfer.digest) }
     let slot = replica.log.slots.first { $0.prePrepare != nil && !$0.hasBatch }
     return slot.flatMap { slot in slot.prePrepare.map { .batch(slot.sequence, $0.digest) } }
   }
 
-  /// What it makes of the message, each time without the rules that have kept it out before.
+  /// Returns the successive rejections of `message`, disabling each rejecting rule before the next
+  /// attempt.
   func refusals(of message: Message) -> [RuleResult] {
     var settings = replica.settings
     var findings: [RuleResult] = []
@@ -98,7 +105,8 @@ private struct Recipient {
       guard finding.rule.cannotBeOff == nil else { break }
       settings.rulesOff.insert(finding.rule)
     }
-    // Nobody can do without the rule about strangers, who sign nothing either.
+    // The known-sender rule cannot be disabled, so add the authentication failure that would follow
+    // it.
     if findings.last?.rule == .knownSender, !message.isOfAuthor {
       findings.append(.refused(.authentic))
     }

@@ -2,12 +2,12 @@ import PBFT
 import Simulation
 import Testing
 
-@Suite struct `Without a rule` {
+@Suite struct `Running with a rule disabled` {
   private func world(_ settings: Settings, seed: UInt64 = 1) -> World {
     World(Configuration(settings: settings, seed: seed, clientCount: 3, scheme: .ideal))
   }
 
-  /// Each rule in each protocol that can do without it.
+  /// Every pair of a protocol and a rule that can be disabled in that protocol.
   private static let cases = ReplicationProtocol.allCases.flatMap { known in
     Rule.allCases.filter {
       $0.cannotBeOff(in: known) == nil && !Settings(of: known).rulesOff.contains($0)
@@ -21,10 +21,10 @@ import Testing
   }
 
   @Test(arguments: cases)
-  func `a world goes on without trapping, and the rule can come back`(
+  func `any optional rule can be disabled and re-enabled during a run without a trap`(
     known: ReplicationProtocol, rule: Rule
   ) throws {
-    // VR and Multi-Paxos sign nothing.
+    // Some rules are off by default in VR and Multi-Paxos, which do not sign messages.
     let usual = Settings(of: known).rulesOff
     var without = usual
     without.insert(rule)
@@ -52,7 +52,7 @@ import Testing
     }
   }
 
-  @Test func `a rule that cannot be off, or is off already, is refused`() throws {
+  @Test func `disabling a mandatory rule or repeating a rule's current setting is rejected`() throws {
     var world = world(Settings())
     #expect(throws: CommandError.self) { try world.perform(.rule(.knownSender, isOn: false)) }
     #expect(throws: CommandError.self) { try world.perform(.rule(.join, isOn: true)) }
@@ -60,7 +60,7 @@ import Testing
     #expect(throws: CommandError.self) { try world.perform(.rule(.join, isOn: false)) }
   }
 
-  @Test func `nothing is discarded, and the log grows until the rule is back`() throws {
+  @Test func `the log grows without garbage collection and shrinks when it is re-enabled`() throws {
     var world = world(
       Settings(checkpointInterval: 2, logSize: 4, assignAhead: 4, rulesOff: [.garbageCollection]))
     _ = try world.perform(.load(every: .milliseconds(300)))
@@ -79,7 +79,7 @@ import Testing
   }
 
   @Test(arguments: UInt64(1)...4)
-  func `the ring and the overflow give the same happenings`(seed: UInt64) throws {
+  func `without garbage collection, a log that outgrows its size gives the same events`(seed: UInt64) throws {
     func run(_ logSize: Int) throws -> [TraceEvent] {
       var world = world(
         Settings(
@@ -91,7 +91,7 @@ import Testing
       traceEvents += try world.perform(.run(.seconds(8)))
       return traceEvents
     }
-    /// Without the findings, which tell H.
+    /// Summarises the events, omitting rule results because those include the high watermark.
     func actions(_ traceEvents: [TraceEvent]) -> [String] {
       traceEvents.compactMap { traceEvent in
         switch traceEvent.kind {
@@ -110,7 +110,7 @@ import Testing
     #expect(try actions(run(2)) == ring, "seed \(seed)")
   }
 
-  @Test func `n = 1,000,000 makes a large O, of which only a part is made`() throws {
+  @Test func `a NEW-VIEW up to sequence number 1,000,000 builds only a bounded part of O`() throws {
     var world = world(Settings(rulesOff: [.withinWatermarks]))
     _ = try world.perform(
       .request(ClientID(0), .append(key: "x", value: "a")))
@@ -138,7 +138,7 @@ import Testing
     #expect(selection.omitted == 1_000_000 - Selection.mostRows)
   }
 
-  @Test func `an idle primary brings checkpoints forward`() throws {
+  @Test func `an idle primary advances checkpoints by proposing null requests`() throws {
     var world = world(
       Settings(checkpointInterval: 2, logSize: 4, assignAhead: 4, idleInterval: .seconds(1)))
     _ = try world.perform(.request(ClientID(0), .append(key: "x", value: "a")))
@@ -151,7 +151,7 @@ import Testing
   }
 
   @Test(arguments: [PrimaryRotation.inTurn, .permuted(seed: 3)])
-  func `a primary that has never heard anything is idle too`(primaries: PrimaryRotation) throws {
+  func `an idle primary advances checkpoints even before any client request`(primaries: PrimaryRotation) throws {
     var world = world(
       Settings(
         checkpointInterval: 2, logSize: 4, assignAhead: 4, primaries: primaries,

@@ -2,10 +2,11 @@ import PBFT
 import Simulation
 import Testing
 
-/// Replicas with one rule taken away, each caught by the invariants; with the rule back the same schedule
-/// does no harm.
+/// Disables one rule and checks that the invariants detect the damage, and that the same schedule
+/// is harmless with the rule enabled.
 @Suite struct `Deliberately wrong replicas` {
-  /// B has reached R1 only, and its relay to R0 is held; then A is proposed to all.
+  /// Returns a cluster in which bob's request is pending only at R1, whose link to R0 is held, and
+  /// alice's request is pre-prepared everywhere.
   private func bWaitsAtR1(without rules: RuleSet) throws -> TestCluster {
     var testCluster = TestCluster(clientTimeout: .seconds(100), clients: 2, rulesOff: rules)
     for other in [r0, r2, r3] {
@@ -16,18 +17,18 @@ import Testing
     try testCluster.perform(.fire(.client(bob), .retry))
     try testCluster.run(70)
     try testCluster.request(alice, "a")
-    // The PRE-PREPARE has arrived everywhere, and nothing after it.
+    // Run until the PRE-PREPARE has arrived everywhere, but no PREPARE has.
     try testCluster.run(125)
     return testCluster
   }
 
-  /// R0, R1 and R2 change to view 1 without R3, and R1 proposes what it knows.
+  /// Moves R0, R1 and R2 to view 1 without R3, and lets R1 propose its pending requests.
   private func viewOneWithoutR3(_ testCluster: inout TestCluster) throws {
     for link in [(r0, r1), (r0, r2), (r1, r2)] {
       try testCluster.perform(
         .heal(LinkPattern(from: .replica(link.0), to: .replica(link.1), bothWays: true)))
     }
-    // What was on its way in view 0 is lost.
+    // Drop the view 0 messages that are still in flight.
     for message in testCluster.world.inFlight where message.message.view == v0 {
       try testCluster.perform(.drop(.number(message.id)))
     }
@@ -38,7 +39,7 @@ import Testing
     try testCluster.run(1_000)
   }
 
-  /// Every PREPARE reaches R3 only.
+  /// Runs a schedule in which the PREPAREs reach only R3, and the view then changes without R3.
   private func preparesReachOnlyR3(without rules: RuleSet) throws -> TestCluster {
     var testCluster = try bWaitsAtR1(without: rules)
     for message in testCluster.world.inFlight
@@ -51,13 +52,13 @@ import Testing
     return testCluster
   }
 
-  @Test func `executing what is merely prepared forks without any villain`() throws {
+  @Test func `executing prepared requests breaks agreement even with no Byzantine replica`() throws {
     let wrong = try preparesReachOnlyR3(without: [.committed])
     #expect(wrong.executed(by: r3) == ["1:alice/1"])
     #expect(wrong.executed(by: r1).first == "1:bob/1")
     #expect(wrong.world.violations.contains { $0.invariant == .committedMeansPrepared })
     #expect(wrong.world.violations.contains { $0.invariant == .agreement })
-    // alice's "a" is the first at R3 and the second elsewhere.
+    // Alice's append executes first at R3 and second elsewhere, so its results differ.
     #expect(wrong.world.violations.contains { $0.invariant == .oneResult })
 
     let right = try preparesReachOnlyR3(without: [])
@@ -67,7 +68,8 @@ import Testing
     #expect(right.world.violations.isEmpty)
   }
 
-  /// Everybody prepares A, and the COMMITs reach R3 only.
+  /// Runs a schedule in which all replicas prepare alice's request, the COMMITs reach only R3, and
+  /// the view then changes without R3.
   private func commitsReachOnlyR3(without rules: RuleSet) throws -> TestCluster {
     var testCluster = try bWaitsAtR1(without: rules)
     try testCluster.perform(.heal(LinkPattern(from: .replica(r1), to: .replica(r0))))
@@ -85,7 +87,7 @@ import Testing
     return testCluster
   }
 
-  @Test func `a VIEW-CHANGE that forgets P forks without any villain`() throws {
+  @Test func `omitting prepared certificates from VIEW-CHANGE breaks agreement`() throws {
     let wrong = try commitsReachOnlyR3(without: [.proofsInViewChange])
     #expect(wrong.executed(by: r3) == ["1:alice/1"])
     #expect(wrong.selections(of: 1) == [[]])
@@ -100,7 +102,8 @@ import Testing
     #expect(right.world.violations.isEmpty)
   }
 
-  /// PP(A)→1 with a PREPARE by R0 itself; PP(B)→2,3.
+  /// Runs a schedule in which the primary proposes alice's request to R1, adding a PREPARE of its
+  /// own, and bob's request to R2 and R3.
   private func primaryPrepares(without rules: RuleSet) throws -> TestCluster {
     var testCluster = TestCluster(clients: 2, rulesOff: rules)
     try testCluster.perform(.silence(r0))

@@ -4,7 +4,7 @@ import Scenarios
 import Simulation
 import Testing
 
-@Suite struct `A command for each matching copy` {
+@Suite struct `Applying a command to each matching message` {
   private func withCommitsInFlight() throws -> ScenarioHarness {
     var run = try ScenarioHarness()
     try run.play("request alice append x a\nrun until prepared 1 at all correct")
@@ -14,7 +14,7 @@ import Testing
   @Test(
     arguments: ["drop", "hold", "deliver"],
     ["COMMIT", "COMMIT *>R2", "COMMIT R1>* v0 n1", "COMMIT n1"])
-  func `leaves the state that one command for each copy leaves`(verb: String, pattern: String)
+  func `an "each" command has the same effect as one command per message`(verb: String, pattern: String)
     throws
   {
     var all = try withCommitsInFlight()
@@ -39,7 +39,7 @@ import Testing
     #expect(all.world.step == single.world.step - (verb == "deliver" ? 0 : ids.count - 1))
   }
 
-  @Test func `does not deliver the copies that its own deliveries cause`() throws {
+  @Test func `the "deliver each" command skips messages caused by its own deliveries`() throws {
     var run = try ScenarioHarness()
     try run.play(
       "request alice append x a\ndrop REQUEST alice>R0\nfire alice retry\ndeliver each REQUEST")
@@ -47,7 +47,7 @@ import Testing
   }
 
   @Test(arguments: ["drop", "hold", "deliver", "release"])
-  func `is refused without a match, unless it ends in if any`(verb: String) throws {
+  func `an "each" command without a match is rejected unless it ends in "if any"`(verb: String) throws {
     var run = try withCommitsInFlight()
     let before = run.world.stateHash
     #expect(throws: CommandError.self) { try run.play("\(verb) each NEW-VIEW") }
@@ -55,7 +55,7 @@ import Testing
     #expect(run.world.stateHash == before)
   }
 
-  @Test func `is not allowed where an exercise counts commands`() throws {
+  @Test func `an exercise that limits the number of commands forbids "each" commands`() throws {
     let scenario = try Scenario(parsing: "task \"Stop it.\"\ngoal view 1\nlimit 2 commands\n")
     let assignment = try #require(scenario.exercise?.assignment)
     #expect(

@@ -3,27 +3,27 @@ import PBFT
 import Simulation
 import Testing
 
-/// Faults of networks and crashes that no other suite has.
-@Suite struct `Whatever the network does to messages (§3, §4)` {
+/// Tests the network and crash faults that no other suite covers.
+@Suite struct `Network and crash faults (§3, §4)` {
   private func links(_ from: Principal?, _ to: Principal?, bothWays: Bool = false) -> LinkPattern {
     LinkPattern(from: from, to: to, bothWays: bothWays)
   }
 
   @Test(arguments: [5, 20, 40])
-  func `lost messages are sent again until everything is done`(percent: Int) throws {
+  func `retransmission completes all requests on a permanently lossy network`(percent: Int) throws {
     var testCluster = TestCluster()
     try testCluster.perform(.lose(links(nil, nil), percent: percent))
     for text in ["a", "b", "c"] { try testCluster.request(alice, text) }
     try testCluster.run(until: .accepted(alice, 3), within: 600)
-    // The network never heals: each round of asking loses its share too. A replica that lost enough to leave its view
-    // alone (N10) gets the state with the next checkpoint.
+    // The network never heals, so retransmissions are lost too. Keep adding requests, because a
+    // replica that has left the view on its own catches up only at the next checkpoint.
     try testCluster.perform(.load(every: .seconds(1)))
     try testCluster.run(until: .executed(3), within: 600)
     #expect(testCluster.replica(r3).state.store["x"] == "abc")
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `every message delivered twice does what it does once`() throws {
+  @Test func `delivering every message twice gives the same state as delivering it once`() throws {
     var once = TestCluster()
     var twice = TestCluster()
     try once.request(alice, "a")
@@ -32,7 +32,7 @@ import Testing
     while !twice.world.holds(.executed(1)) {
       for message in twice.world.inFlight where !doubled.contains(message.id) {
         try twice.perform(.duplicate(.number(message.id)))
-        // The copy is not copied again.
+        // Record the duplicate's ID too, so that it is not duplicated in turn.
         doubled.formUnion([message.id, twice.world.inFlight.map(\.id).max() ?? 0])
       }
       try twice.perform(.step)
@@ -49,7 +49,7 @@ import Testing
   }
 
   @Test(arguments: [true, false])
-  func `without asking, lost COMMITs are repaired by the next checkpoint only`(isAsking: Bool)
+  func `without retransmission, a replica recovers lost COMMITs only by state transfer`(isAsking: Bool)
     throws
   {
     var testCluster = TestCluster(rulesOff: isAsking ? [] : [.resend])
@@ -63,7 +63,7 @@ import Testing
     #expect(testCluster.executed(by: r3) == (isAsking ? ["1:alice/1"] : []))
     guard !isAsking else { return }
     #expect(testCluster.phase(r3) == "prepared alice/1")
-    // n = 2 = K: with the checkpoint its number 1 comes too, as a state.
+    // More requests produce a checkpoint, whose state includes the request that R3 missed.
     try testCluster.request(bob, "b")
     try testCluster.request(bob, "c")
     try testCluster.request(bob, "d")
@@ -75,7 +75,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `what is repeated from an old view is refused`() throws {
+  @Test func `messages replayed from an old view are rejected`() throws {
     var testCluster = TestCluster()
     try testCluster.request(alice, "a")
     try testCluster.run(until: .executed(1))
@@ -90,7 +90,7 @@ import Testing
       else { return nil }
       return [.prePrepare, .prepare, .commit].contains(message.kind) ? id : nil
     }
-    // A PRE-PREPARE, two PREPAREs but its own, three COMMITs but its own.
+    // In view 0, R3 is sent one PRE-PREPARE, two PREPAREs and three COMMITs.
     #expect(old.count == 5 || old.count == 6)
     let refused = testCluster.dismissals(.sameView, by: r3)
     for id in old { try testCluster.perform(.duplicate(.number(id))) }
@@ -101,7 +101,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `destroyed bytes are a loss, and are sent again`() throws {
+  @Test func `corrupted messages are rejected and then retransmitted`() throws {
     var testCluster = TestCluster()
     try testCluster.request(alice, "a")
     try testCluster.run(until: .phase(.prepared, n1, nil, .allCorrect))
@@ -135,20 +135,20 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `a primary that hears and cannot send is a silent one`() throws {
+  @Test func `a primary whose outgoing links are cut is replaced`() throws {
     var testCluster = TestCluster()
     try testCluster.cut(from: r0)
     try testCluster.request(alice, "a")
     try testCluster.run(until: .accepted(alice))
     #expect([r1, r2, r3].allSatisfy { testCluster.replica($0).view == View(1) })
     #expect(testCluster.selections(of: 1) == [[]])
-    // It hears the NEW-VIEW and follows, as a backup that nobody hears.
+    // R0 still receives the NEW-VIEW and keeps executing as a backup.
     try testCluster.run(until: .executed(1))
     #expect(testCluster.replica(r0).view == View(1))
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `when everything takes longer than T, views change until the wait covers it`()
+  @Test func `views keep changing until the doubled timeout exceeds a long network delay`()
     throws
   {
     var testCluster = TestCluster(clientTimeout: .seconds(60))
@@ -161,13 +161,14 @@ import Testing
     let view = testCluster.replica(r1).view
     #expect(view > View(0))
     #expect(!testCluster.held(.backOff).isEmpty)
-    // One round of three messages fits into T doubled so often.
+    // After doubling once per view, the timeout covers the three message delays of one agreement
+    // round.
     #expect(timeout.doubled(view.number).microseconds > 3 * timeout.microseconds)
     try testCluster.run(until: .accepted(alice), within: 600)
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `the same delay without back-off never lets anything execute`() throws {
+  @Test func `without back-off, nothing executes when the delay exceeds the timeout`() throws {
     var testCluster = TestCluster(clientTimeout: .seconds(60), rulesOff: [.backOff])
     let timeout = testCluster.world.settings.viewChangeTimeout
     try testCluster.perform(
@@ -180,7 +181,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `when another one is down too, everybody waits for the next timeout`() throws {
+  @Test func `a lone view change plus a crash stalls the cluster until the next timeout`() throws {
     var testCluster = TestCluster()
     try testCluster.fire(r3)
     try testCluster.perform(.crash(r2))
@@ -196,7 +197,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `one that lies and one that is down: nothing executes, and nothing forks`() throws {
+  @Test func `an equivocating primary plus a crashed backup stall the cluster but keep it safe`() throws {
     var testCluster = TestCluster()
     try testCluster.perform(.crash(r2))
     try testCluster.perform(
@@ -217,7 +218,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `two liars of four fork the cluster, and the guarantee is void`() throws {
+  @Test func `two Byzantine replicas out of four break agreement`() throws {
     var testCluster = TestCluster(clients: 2)
     for liar in [r0, r3] { try testCluster.perform(.silence(liar)) }
     try testCluster.request(alice, "a")
@@ -234,7 +235,7 @@ import Testing
     #expect(testCluster.world.violations.contains { $0.invariant == .agreement })
   }
 
-  @Test func `one of the two alone, with the same messages, forks nothing`() throws {
+  @Test func `conflicting messages from a single Byzantine primary do not break agreement`() throws {
     var testCluster = TestCluster(clients: 2)
     try testCluster.perform(.silence(r0))
     try testCluster.request(alice, "a")

@@ -28,10 +28,10 @@ struct ScenarioHarness {
     return world.holds(condition)
   }
 
-  /// The faults of the network in force, as they were said.
+  /// The active network faults, as the commands that created them.
   var faults: [String] { world.networkFaults.map(\.command.text) }
 
-  /// What was lost on links: `COMMIT R1>R2 n1`.
+  /// The messages lost on cut or lossy links, in the form `COMMIT R1>R2 n1`.
   var lost: [String] {
     traceEvents.compactMap { traceEvent in
       guard case .drop(_, let message, let from, let to, let loss) = traceEvent.kind,
@@ -43,8 +43,8 @@ struct ScenarioHarness {
   }
 }
 
-@Suite struct `Faults of the network by kind, view and number` {
-  @Test func `only what the pattern says is lost, and nobody is faulty`() throws {
+@Suite struct `Network faults filtered by message type, view and sequence number` {
+  @Test func `a filtered loss drops only matching messages and makes no replica faulty`() throws {
     var page = try ScenarioHarness()
     try page.play(
       """
@@ -66,7 +66,7 @@ struct ScenarioHarness {
     #expect(page.faults == [] && page.world.violations.isEmpty)
   }
 
-  @Test func `some are late, and overtaken by others on the same link`() throws {
+  @Test func `a filtered delay affects only the matching messages on a link`() throws {
     var page = try ScenarioHarness("latency=60ms scheme=ideal", "delay PREPARE R1>* 300ms")
     try page.play("request alice append x a\nrun 5s")
     var late = 0
@@ -78,11 +78,11 @@ struct ScenarioHarness {
       if isLate { late += 1 }
       #expect(due.microseconds - traceEvent.time.microseconds == (isLate ? 360_000 : 60_000))
     }
-    // Its one PREPARE, to each of the others.
+    // R1 sends one PREPARE to each of the three other replicas.
     #expect(late == 3)
   }
 
-  @Test func `what is held by kind goes on when that kind is healed, and no sooner`() throws {
+  @Test func `messages held by type are released when that type is healed`() throws {
     var page = try ScenarioHarness(
       "latency=60ms scheme=ideal",
       "hold every COMMIT *>*\nhold R1>R2\nrequest alice append x a\nrun 500ms")
@@ -90,7 +90,7 @@ struct ScenarioHarness {
     #expect(held.count { $0.message.kind == .commit } == 12)
     #expect(try page.holds("prepared 1") && !page.holds("committed 1 at any correct"))
     try page.play("heal COMMIT *>*")
-    // The link that holds everything still holds its COMMIT.
+    // The unfiltered hold on R1>R2 still holds that link's COMMIT.
     let left = page.world.inFlight.filter(\.isHeld)
     #expect(left.contains { $0.message.kind == .commit })
     #expect(
@@ -100,7 +100,7 @@ struct ScenarioHarness {
     #expect(page.world.inFlight.allSatisfy { !$0.isHeld })
   }
 
-  @Test func `jitter reorders, and leaves all other chance alone`() throws {
+  @Test func `jitter on one link leaves all other random latencies unchanged`() throws {
     let lines = "request alice append x a\nrequest bob append x b\nrun 3s"
     let plain = try ScenarioHarness("scheme=ideal seed=5", lines)
     let strained = try ScenarioHarness("scheme=ideal seed=5", "jitter R3>alice 40ms\n" + lines)
@@ -124,7 +124,7 @@ struct ScenarioHarness {
     #expect((1...2).contains(more))
   }
 
-  @Test func `so many in a hundred arrive twice, and count once`() throws {
+  @Test func `a duplicating link copies the given percentage of messages harmlessly`() throws {
     var page = try ScenarioHarness(
       "scheme=ideal seed=3", "duplicate 50% *>*\nload 100ms\nrun 5s\nload off\nrun 2s")
     let copies = page.traceEvents.count { if case .duplicate = $0.kind { true } else { false } }
@@ -137,14 +137,14 @@ struct ScenarioHarness {
     #expect(page.faults == [])
   }
 
-  @Test func `a replica's own timeout is its T from the next timer on, until all is healed`() throws
+  @Test func `a per-replica timeout applies until the heal command resets it`() throws
   {
     var page = try ScenarioHarness(
       "latency=60ms scheme=ideal T=2s",
       "timeout R2 300ms\ncut R0>*\nrequest alice append x a\nrun 60ms\nfire alice retry\nrun 400ms")
     #expect(page.faults == ["cut R0>*", "timeout R2 300ms"])
     #expect(try page.holds("R2 changing 1 and not R1 changing 1 and not R3 changing 1"))
-    // It keeps its T over a crash, and over a change of the rules.
+    // R2 keeps its custom timeout across a crash and a change of rules.
     try page.play("crash R2\nrule join off\nrule join on\nrestart R2")
     #expect(page.world.replicas[2].settings.viewChangeTimeout == .milliseconds(300))
     try page.play("heal")
@@ -153,8 +153,8 @@ struct ScenarioHarness {
     #expect(throws: CommandError.self) { try page.play("timeout R2 1ms") }
   }
 
-  /// What faults come to is the same whether they are looked up or worked out again.
-  @Test func `over generated faults each message is treated as the last word on it says`() throws {
+  /// Compares the delays that the network applies with delays recomputed from the list of commands.
+  @Test func `the latest matching delay command determines each message's delay`() throws {
     var randomSource = SplitMix64(41)
     func pick<Value>(_ values: [Value]) -> Value {
       values[Int.random(in: values.indices, using: &randomSource)]
@@ -174,7 +174,8 @@ struct ScenarioHarness {
         _ = try world.perform(command)
         said.append((text, pattern, delay))
       }
-      // What was said later about all of a link counts before what concerns only some messages on it.
+      // A later unfiltered delay on a link overrides earlier delays for particular messages on that
+      // link.
       _ = try world.perform(.request(ClientID(0), .append(key: "x", value: "a")))
       let sent = try world.perform(.run(.milliseconds(25)))
       for traceEvent in sent {
@@ -196,7 +197,7 @@ struct ScenarioHarness {
   }
 
   @Test
-  func `every fault in force is told with the command that made it and the links it still has`()
+  func `each active network fault lists its command and the links it still affects`()
     throws
   {
     var page = try ScenarioHarness()
@@ -224,7 +225,7 @@ struct ScenarioHarness {
     #expect(page.world.networkFaults.isEmpty)
   }
 
-  @Test func `a client that a partition does not name reaches everybody, one in two groups both`()
+  @Test func `a partitioned client reaches all its groups, and an unlisted one every replica`()
     throws
   {
     var page = try ScenarioHarness(
@@ -235,7 +236,7 @@ struct ScenarioHarness {
       #expect(cut.contains("bob>R\(replica)") == [4, 5].contains(replica))
       #expect(cut.contains("carol>R\(replica)") == ![2, 3].contains(replica))
     }
-    // R6 is not named, and with the first group.
+    // R6 is not listed, so it joins the first group.
     #expect(!cut.contains("R6>R0") && cut.contains("R6>R2") && cut.contains("R6>R4"))
     try page.play("request alice append x a\nrun 100ms")
     #expect(try page.holds("R0 pre-prepared 1"))

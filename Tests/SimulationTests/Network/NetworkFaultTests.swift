@@ -22,7 +22,7 @@ import Testing
     }
   }
 
-  @Test func `COMMITs, PREPAREs, then the PRE-PREPARE: it executes at once`() throws {
+  @Test func `a backup that already has all votes executes as soon as the PRE-PREPARE arrives`() throws {
     var testCluster = TestCluster()
     try testCluster.request(alice, "a")
     try testCluster.run(70)

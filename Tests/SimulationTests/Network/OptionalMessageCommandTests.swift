@@ -4,9 +4,9 @@ import Scenarios
 import Simulation
 import Testing
 
-@Suite struct `What is done to a message that need not be there` {
+@Suite struct `Message commands with the "if any" suffix` {
   @Test(arguments: ["deliver", "drop", "duplicate", "hold", "release", "alter"])
-  func `does nothing where there is none, and the same as ever where there is one`(word: String)
+  func `an "if any" command does nothing without a match and acts normally with one`(word: String)
     throws
   {
     let change = word == "alter" ? " corrupt" : ""
@@ -26,7 +26,7 @@ import Testing
     #expect(page.world.stateHash != before.stateHash)
   }
 
-  @Test func `asks for one that can still be held, or let go`() throws {
+  @Test func `hold and release with "if any" skip messages already in that state`() throws {
     var page = try ScenarioHarness()
     try page.play("request alice append x a\nrun until R1 prepared 1")
     let count = page.world.inFlight.count { $0.message.kind == .commit }
@@ -38,15 +38,15 @@ import Testing
     #expect(throws: CommandError.self) { try page.play("release COMMIT *>*") }
   }
 
-  @Test func `is refused all the same where what is there forbids it`() throws {
+  @Test func `the "if any" suffix does not suppress errors other than a missing message`() throws {
     var page = try ScenarioHarness()
     try page.play("request alice append x a\nrun 60ms")
-    // R0 is correct: nobody else alters what it signs.
+    // R0 is correct, so the messages that it signs cannot be altered.
     #expect(throws: CommandError.self) { try page.play("alter PRE-PREPARE R0>R1 view 3 if any") }
     #expect(throws: CommandError.self) { try page.play("drop PREPARE R1>R1 if any") }
   }
 
-  @Test func `behind a run until that was not met, nothing is a mistake of the page`() throws {
+  @Test func `after an unmet "run until", invalid commands are failed checks instead of errors`() throws {
     let script = try Scenario(
       parsing: """
         world latency=60ms scheme=ideal
@@ -61,7 +61,7 @@ import Testing
     #expect(player.outcomes.map(\.passed) == [false, false, false, true] && !player.passed)
     #expect(player.outcomes.map(\.line) == [3, 4, 5, 6])
 
-    // Without it they are.
+    // Without the unmet `run until`, the invalid `drop` is a scenario error.
     var other = script
     other.lines.remove(at: 1)
     var second = ScenarioPlayer(other)

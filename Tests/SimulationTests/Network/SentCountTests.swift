@@ -4,9 +4,10 @@ import SeedSupport
 import Simulation
 import Testing
 
-/// What was sent is counted on from step to step; here it is counted by looking at everything.
-@Suite struct `Counting what was sent` {
-  /// A storm done again in a history, and what was sent at each of its steps.
+/// Compares the simulation's incremental count of sent messages with a count over the whole trace.
+@Suite struct `Counting sent messages` {
+  /// Replays a random faulty run into a history, and returns it with an exact pattern for each
+  /// message sent at each step.
   private func storm(_ seed: UInt64) -> (history: History, sent: [[LinkPattern]]) {
     var walk = RandomWalk(seed: seed)
     walk.injectFaults(rounds: 60)
@@ -25,7 +26,8 @@ import Testing
     return (history, sent)
   }
 
-  /// What one of the copies has in common with others: each of its properties may be left out.
+  /// Returns a pattern that matches `message`, with a random subset of its fields replaced by
+  /// wildcards.
   private func pattern(like one: LinkPattern, _ randomSource: inout RandomSource) -> LinkPattern {
     LinkPattern(
       from: randomSource.chance(50) ? one.from : nil, to: randomSource.chance(30) ? one.to : nil,
@@ -44,7 +46,7 @@ import Testing
   }
 
   @Test(arguments: 0..<4)
-  func `a run ends where the last copy that it waits for is sent`(part: Int) throws {
+  func `a run until a sent-message count stops at the step that reaches the count`(part: Int) throws {
     for seed in Seeds.part(part, of: 4, outOf: 24) {
       var (history, sent) = storm(seed)
       var randomSource = RandomSource(seed)

@@ -2,7 +2,7 @@ import PBFT
 import Search
 import Simulation
 
-/// Random clusters in the middle of their faults, other than PBFT with fixed members.
+/// The kinds of randomly generated faulty cluster: PBFT with reconfiguration, VR and Multi-Paxos.
 enum FaultyCluster: CaseIterable {
   case reconfigured, vr, paxos
 

@@ -3,9 +3,10 @@ import Search
 @testable import Simulation
 
 extension Fuzzer {
-  /// Delivers one message of this faulty replica, to the victim or to some correct replica or client.
+  /// Delivers one fuzzed message to `victim`, or to a random correct replica or client if `victim`
+  /// is nil.
   ///
-  /// Returns whether it was judged there.
+  /// Returns whether the recipient processed the message.
   @discardableResult
   mutating func deliver(to victim: ReplicaID? = nil, in world: inout World) -> Bool {
     let to: Principal
@@ -24,7 +25,7 @@ extension Fuzzer {
     return deliver(message, to: to, in: &world)
   }
 
-  /// Delivers this message as one of this faulty replica; returns whether it was judged there.
+  /// Delivers `message` from the fuzzer's replica, and returns whether the recipient processed it.
   @discardableResult
   func deliver(_ message: Message, to: Principal, in world: inout World) -> Bool {
     var traceEvents: [TraceEvent] = []
@@ -37,7 +38,10 @@ extension Fuzzer {
 }
 
 extension World {
-  /// All replicas run; all but one, which is returned, are liars that send nothing by themselves.
+  /// Picks a victim replica, restarts it if necessary, and silences every other replica that is not
+  /// already faulty.
+  ///
+  /// Returns the victim.
   mutating func surroundOne(_ seed: UInt64) throws -> ReplicaID {
     let victim = cluster.replicas[Int(seed) % cluster.replicaCount]
     if isCrashed(victim) { _ = try perform(.restart(victim)) }
@@ -47,14 +51,15 @@ extension World {
     }
     return victim
   }
-  /// Everybody sends so many messages to the victim, whose timers fire now and then; returns how many of
-  /// them it judged.
+  /// Sends fuzzed messages from random replicas to `victim`, occasionally firing its timers.
+  ///
+  /// Returns the number of messages that the victim processed.
   mutating func besiege(
     _ victim: ReplicaID, rounds: Int, each perRound: Int, _ randomSource: inout RandomSource
   ) throws -> Int {
     var judged = 0
     for _ in 0..<rounds {
-      // What has been heard changes as the world goes on.
+      // Rebuild the fuzzer each round, so that it draws on the current state of the simulation.
       var fuzzer = Fuzzer(self, as: randomSource.one(of: cluster.replicas), randomSource)
       for _ in 0..<perRound where fuzzer.deliver(to: victim, in: &self) { judged += 1 }
       randomSource = fuzzer.randomSource

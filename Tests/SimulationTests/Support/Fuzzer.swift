@@ -2,15 +2,15 @@ import PBFT
 import Search
 import Simulation
 
-/// Makes messages of every kind with whatever in them: what a faulty replica might send with the one key that
-/// it holds, and with everything that it has heard.
+/// Generates arbitrary messages of every kind, as a Byzantine replica could with its own key and
+/// the messages that it has observed.
 struct Fuzzer {
   var randomSource: RandomSource
   let world: World
-  /// The only key that it may sign with.
+  /// The Byzantine replica's key, which is the only key that the fuzzer signs with.
   let key: Signer
   let own: ReplicaID
-  /// What others have really said.
+  /// Genuine messages, taken from the network and the replicas' logs, that the fuzzer can replay.
   let heard: [Message]
   private let digests: [Digest]
 
@@ -164,7 +164,7 @@ struct Fuzzer {
     return .state(snapshot)
   }
 
-  // MARK: Messages among replicas that trust one another
+  // MARK: VR and Multi-Paxos messages
 
   mutating func benign() -> CrashTolerantMessage {
     CrashTolerantMessage(benignContent(), in: view(), from: replica(), by: key)
@@ -239,7 +239,7 @@ struct Fuzzer {
     }
   }
 
-  /// Of an epoch that could follow, with members that there are.
+  /// Returns a random proof for epoch 1, 2 or 3, whose members have valid replica IDs.
   private mutating func epochProof() -> EpochProof {
     let members = Array(Set(some(6) { ReplicaID($0.randomSource.below(16)) } + [ReplicaID(0)]))
       .sorted()

@@ -2,10 +2,10 @@ import PBFT
 
 @testable import Simulation
 
-/// A naive implementation of `History`, which stores the state at every moment and searches all of
-/// them for each command.
+/// A naive implementation of `History`, which stores the state at every step and searches all steps
+/// for each command.
 ///
-/// The answers that `History` computes from snapshots, replays and marks must equal these.
+/// `History`, which uses snapshots, replays and step marks, must give the same answers.
 struct ReferenceHistory {
   /// The action taken at one step.
   enum StepAction: Equatable {
@@ -14,17 +14,18 @@ struct ReferenceHistory {
     case command(Command)
   }
 
-  /// A moment with what led to it.
+  /// The state after one step, with the action and the events that produced it.
   struct Node {
     let deed: StepAction?
     let world: World
     let traceEvents: [TraceEvent]
-    /// The branch on which it was first reached.
+    /// The index of the branch that created this node.
     var owner: Int
   }
 
-  /// The moments, and for each branch those on its line from the beginning on.
+  /// The nodes of all branches.
   private(set) var nodes: [Node]
+  /// For each branch, the indices of its nodes from step 0 onwards.
   private(set) var lines: [[Int]] = [[0]]
   private(set) var branch = 0
   private(set) var step = 0
@@ -44,7 +45,7 @@ struct ReferenceHistory {
 
   // MARK: Forward
 
-  /// What would happen at the present moment.
+  /// Returns the state and events that `action` would produce at the current step.
   private func outcome(of deed: StepAction) throws(CommandError) -> (World, [TraceEvent]) {
     var world = world
     let traceEvents: [TraceEvent]
@@ -53,7 +54,7 @@ struct ReferenceHistory {
     case .wait(let instant):
       let pause = instant.microseconds - world.now.microseconds
       traceEvents = try world.perform(.run(Duration(microseconds: pause)))
-      // In a history it is a moment of its own.
+      // `History` counts a wait as a step of its own.
       world.step += 1
     case .command(let command): traceEvents = try world.perform(command)
     }
@@ -66,7 +67,7 @@ struct ReferenceHistory {
       return
     }
     let here = line[step]
-    // The branch that has it already.
+    // Switch to an existing branch that takes the same action from this node.
     for other in lines.indices where lines[other].count > step + 1 && lines[other][step] == here {
       let next = lines[other][step + 1]
       if nodes[next].deed == deed {
@@ -85,7 +86,7 @@ struct ReferenceHistory {
     step += 1
   }
 
-  /// Whether a condition becomes true at a step of this line.
+  /// Returns whether `condition` changes from false to true at `step` of the current branch.
   func becomesTrue(_ condition: Condition, at step: Int) -> Bool {
     world(at: step).holds(condition) && (step == 0 || !world(at: step - 1).holds(condition))
   }
@@ -106,7 +107,9 @@ struct ReferenceHistory {
     isStopped = breaks(at: step)
   }
 
-  /// What is known to come, or the next event.
+  /// Returns the next recorded action, or else a step to the next event.
+  ///
+  /// Returns nil if that would pass `limit`.
   private func deedByItself(until limit: Instant) -> StepAction? {
     if step < end, let known = nodes[line[step + 1]].deed {
       switch known {
@@ -132,14 +135,14 @@ struct ReferenceHistory {
     }
   }
 
-  // MARK: Anywhere
+  // MARK: Branches
 
   mutating func go(to branch: Int, step: Int) {
     self.branch = branch
     self.step = step
   }
 
-  /// A branch is no more, nor is any that passes through what was first reached on it.
+  /// Deletes the branch `target` and all its descendants.
   mutating func forget(_ target: Int) throws(CommandError) {
     let kept = lines.indices.filter { index in
       !lines[index].contains { nodes[$0].owner == target }
@@ -154,7 +157,7 @@ struct ReferenceHistory {
     branch = place
   }
 
-  /// The last step at which two lines are at the same moment.
+  /// Returns the last step that two branches share.
   func lastCommonStep(_ one: Int, _ other: Int) -> Int {
     zip(lines[one], lines[other]).prefix { $0 == $1 }.count - 1
   }
@@ -178,9 +181,9 @@ struct ReferenceHistory {
     isStopped = breaks(at: step)
   }
 
-  // MARK: Landmarks
+  // MARK: Navigation targets
 
-  /// Every step of this line that is such a moment, by going through everything that happened.
+  /// Returns every step of the current branch that matches `target`, by scanning all events.
   func landmarks(_ landmark: NavigationTarget) -> [Int] {
     var seen: Set<[String]> = []
     return (0..<line.count).filter { isLandmark(landmark, at: $0, &seen) }
@@ -189,10 +192,13 @@ struct ReferenceHistory {
   private func isLandmark(
     _ landmark: NavigationTarget, at step: Int, _ seen: inout Set<[String]>
   ) -> Bool {
-    // All of them are looked at, since each may have been the first.
+    // Do not stop at the first match, because every event must be recorded in `seen`.
     traceEvents(of: step).filter { self.is($0.kind.ofEither, landmark, &seen) }.count > 0
   }
 
+  /// Returns whether an event matches `target`.
+  ///
+  /// A phase or view matches only the first time that any replica reaches it.
   private func `is`(
     _ kind: TraceEvent.Kind, _ landmark: NavigationTarget, _ seen: inout Set<[String]>
   ) -> Bool {
@@ -222,7 +228,7 @@ struct ReferenceHistory {
       return
     }
     if landmark == .fault { throw CommandError("no such moment") }
-    // What comes to nothing is forgotten.
+    // A failed search must leave the history unchanged.
     let before = self
     step = end
     var seen: Set<[String]> = []

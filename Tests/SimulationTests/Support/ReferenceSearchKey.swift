@@ -52,7 +52,7 @@ struct ReferenceSearchKey: Hashable {
     return lines
   }
 
-  /// What a message says; of proofs what they prove and how many do.
+  /// Describes a message, reducing each certificate to what it proves and its number of votes.
   private static func text(_ message: Message) -> String {
     switch message {
     case .viewChange(let message):
@@ -75,7 +75,7 @@ struct ReferenceSearchKey: Hashable {
 
   private static func text(_ part: some Fingerprintable) -> String { bits(part) }
 
-  /// The fingerprint of what knows no order.
+  /// Returns the fingerprint of a value that needs no sorting before comparison.
   private static func bits(_ part: some Fingerprintable) -> String {
     StateHash(bits: Fingerprint.bits { $0.combine(part) }).description
   }

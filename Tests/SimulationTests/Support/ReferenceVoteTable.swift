@@ -38,7 +38,9 @@ struct ReferenceVoteTable {
     recipients = world.replicas.map { _ in Recipient() }
   }
 
-  /// Whether what a replica holds follows from what has happened alone: its disk is left out.
+  /// Returns whether the trace alone determines the replica's votes.
+  ///
+  /// This is false after a restart, because the disk is not modelled.
   func isPlain(_ replica: ReplicaID) -> Bool { !recipients[replica.index].hasRestarted }
 
   mutating func take(_ traceEvents: [TraceEvent]) {
@@ -114,7 +116,7 @@ struct ReferenceVoteTable {
     }
   }
 
-  /// Whether a lamp says what has happened; if not, what is wrong with it.
+  /// Describes how `voteStatus` disagrees with the trace, or returns nil if it is correct.
   func complaint(about voteStatus: VoteStatus, _ n: SequenceNumber, at replica: ReplicaID)
     -> String?
   {

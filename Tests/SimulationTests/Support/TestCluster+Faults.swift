@@ -2,7 +2,7 @@ import PBFT
 import Simulation
 
 extension TestCluster {
-  /// A replica misbehaves from now on, towards some or all.
+  /// Gives `replica` a Byzantine fault that affects `recipients`, or all recipients if nil.
   mutating func misbehave(
     _ replica: ReplicaID, _ kind: FaultKind, _ parameter: FaultSpecification.Parameter? = nil,
     to recipients: [ReplicaID]? = nil
@@ -14,7 +14,8 @@ extension TestCluster {
           kind, parameter, target: FaultTarget(to: recipients?.map { Principal.replica($0) }))))
   }
 
-  /// The verdicts of a replica on the messages of one kind from another, in order, each once in a row.
+  /// Returns the verdicts of `replica` on messages of one kind from `sender`, in order, with
+  /// consecutive repeats removed.
   func verdicts(
     _ replica: ReplicaID, on kind: Message.Kind, from sender: ReplicaID, view: Int? = nil
   ) -> [String] {
@@ -31,7 +32,7 @@ extension TestCluster {
     return found
   }
 
-  /// Whom a replica asked for a state, in order.
+  /// Returns the replicas that `replica` asked for a checkpoint's state, in order.
   func asked(by replica: ReplicaID) -> [ReplicaID] {
     traceEvents.compactMap {
       if case .send(_, .fetch(let fetch), .replica(replica), .replica(let to), _) = $0.kind,

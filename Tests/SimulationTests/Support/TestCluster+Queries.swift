@@ -1,9 +1,11 @@
 import PBFT
 import Simulation
 
-/// What happened in a lab, in words short enough for an expectation.
+/// Queries that summarise the trace in forms short enough to compare in an expectation.
 extension TestCluster {
-  /// `alice/1`, `alice/1+bob/1`, `null`, or `bogus` for what nobody has ever proposed with its requests.
+  /// Returns a readable name for a digest, such as `alice/1`, `alice/1+bob/1` or `null`.
+  ///
+  /// The name is `bogus` if no PRE-PREPARE carried a batch with that digest.
   func name(of digest: Digest) -> String {
     if digest == Batch.null.digest { return "null" }
     for traceEvent in traceEvents {
@@ -16,7 +18,9 @@ extension TestCluster {
     return "bogus"
   }
 
-  /// What a replica executed, in order: `1:alice/1`, `2:null`, `2:(alice/1)` where it was run before.
+  /// Returns the batches that a replica executed, in order, such as `1:alice/1` or `2:null`.
+  ///
+  /// Parentheses, as in `2:(alice/1)`, mark a request skipped as a duplicate.
   func executed(by replica: ReplicaID) -> [String] {
     var lines: [String] = []
     var requests: [String] = []
@@ -34,7 +38,8 @@ extension TestCluster {
     return lines
   }
 
-  /// The furthest that agreement on n came at a replica in a view: `prepared alice/1`, or `empty`.
+  /// Returns the latest phase that sequence number `n` reached at a replica in a view, such as
+  /// `prepared alice/1`, or `empty`.
   func phase(_ replica: ReplicaID, _ n: Int = 1, in view: Int = 0) -> String {
     var furthest = "empty"
     for traceEvent in traceEvents {
@@ -48,7 +53,8 @@ extension TestCluster {
     return furthest
   }
 
-  /// The votes counted when n became prepared or committed in a view.
+  /// Returns the number of votes that the replica had when sequence number `n` reached `phase` in a
+  /// view.
   func tally(_ replica: ReplicaID, _ phase: Phase, _ n: Int = 1, in view: Int = 0) -> Int? {
     for traceEvent in traceEvents {
       if case .observed(
@@ -62,7 +68,10 @@ extension TestCluster {
     return nil
   }
 
-  /// O as the replicas entered a view with it, one text for each different one: `1:alice/1 v0 R1 R2`, `2:null`.
+  /// Returns each distinct set O with which replicas entered `view`.
+  ///
+  /// A row such as `1:alice/1 v0 R1 R2` gives the sequence number, the request, the view of its
+  /// certificate and the replicas that sent the certificate. A gap is written `2:null`.
   func selections(of view: Int) -> [[String]] {
     var found: [[String]] = []
     for traceEvent in traceEvents {
@@ -82,7 +91,7 @@ extension TestCluster {
     return found
   }
 
-  /// Who entered a view, in order.
+  /// Returns the replicas that entered `view`, in order.
   func entered(_ view: Int) -> [ReplicaID] {
     traceEvents.compactMap {
       if case .observed(.replica(let replica), .view(View(view), true, _)) = $0.kind {
@@ -93,7 +102,7 @@ extension TestCluster {
     }
   }
 
-  /// Who asked for a view, in order.
+  /// Returns the replicas that started a view change to `view`, in order.
   func askedFor(_ view: Int) -> [ReplicaID] {
     traceEvents.compactMap {
       if case .observed(.replica(let replica), .view(View(view), false, _)) = $0.kind {
@@ -104,7 +113,7 @@ extension TestCluster {
     }
   }
 
-  /// The replicas at which a rule came to hold, in order.
+  /// Returns the replicas at which `rule` was triggered, in order, once per occurrence.
   func held(_ rule: Rule) -> [ReplicaID] {
     traceEvents.compactMap {
       if case .observed(.replica(let replica), .held(let finding)) = $0.kind, finding.rule == rule,
@@ -117,7 +126,7 @@ extension TestCluster {
     }
   }
 
-  /// How often a replica made nothing of a message by a rule: it refused it, or it was nothing new.
+  /// Returns how many messages the replica discarded under `rule`, as either invalid or redundant.
   func dismissals(_ rule: Rule, by replica: ReplicaID) -> Int {
     traceEvents.count {
       switch $0.kind {
@@ -129,7 +138,8 @@ extension TestCluster {
     }
   }
 
-  /// The results that a client accepted, and from whom: `a from R0 R1`.
+  /// Returns each result that a client accepted, with the replicas that sent it, such as `a from R0
+  /// R1`.
   func answers(to client: ClientID) -> [String] {
     traceEvents.compactMap {
       if case .observed(.client(client), .accepted(_, let result, let replicas)) = $0.kind {
@@ -151,7 +161,8 @@ extension TestCluster {
     }
   }
 
-  /// The P of the VIEW-CHANGEs that a replica sent for a view: `1:alice/1 v0`.
+  /// Returns the prepared certificates (the set P) in a replica's first VIEW-CHANGE for `view`,
+  /// such as `1:alice/1 v0`, or nil if it sent none.
   func proofs(of replica: ReplicaID, for view: Int) -> [String]? {
     for traceEvent in traceEvents {
       if case .send(_, .viewChange(let message), .replica(replica), _, _) = traceEvent.kind,

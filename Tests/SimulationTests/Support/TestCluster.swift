@@ -15,12 +15,13 @@ let n1 = SequenceNumber(1)
 /// happened.
 struct TestCluster {
   private(set) var history: History
-  /// Everything that has happened, oldest first.
+  /// All events so far, oldest first.
   private(set) var traceEvents: [TraceEvent] = []
 
-  /// A small log: n = 4, K = 2, L = 4.
+  /// Creates a cluster that by default has four replicas, a checkpoint interval of 2 and a log size
+  /// of 4.
   ///
-  /// Every message takes 60 ms, so that what is sent first arrives first.
+  /// By default every message takes 60 ms, so messages arrive in the order sent.
   init(
     cluster: Cluster = .four, checkpointInterval: Int = 2, logSize: Int = 4,
     clientTimeout: Duration = .seconds(1), clients: Int = 3, rulesOff: RuleSet = [],
@@ -40,13 +41,14 @@ struct TestCluster {
 
   func replica(_ id: ReplicaID) -> Replica { world.replicas[id.index] }
 
-  // MARK: Doing
+  // MARK: Commands
 
   mutating func perform(_ command: Command) throws {
     traceEvents += try history.perform(command)
   }
 
-  /// Each client appends its letters to the key `x`, so that the order of execution can be read.
+  /// Sends a request that appends `text` to the key `x`, whose value therefore shows the order of
+  /// execution.
   mutating func request(_ client: ClientID, _ text: String) throws {
     try perform(.request(client, .append(key: "x", value: text)))
   }
@@ -61,6 +63,7 @@ struct TestCluster {
     try perform(.forge(Forgery(from: from, to: .replica(to), content: content)))
   }
 
+  /// Forces the replica's view-change timer to expire.
   mutating func fire(_ replica: ReplicaID) throws {
     try perform(.fire(.replica(replica), .viewChange))
   }
@@ -73,14 +76,14 @@ struct TestCluster {
     try perform(.cut(LinkPattern(from: .replica(replica), to: nil)))
   }
 
-  /// Nothing leaves the replica and nothing reaches it.
+  /// Cuts all links to and from the replica.
   mutating func isolate(_ replica: ReplicaID) throws {
     try perform(.cut(LinkPattern(from: .replica(replica), to: nil, bothWays: true)))
   }
 
   mutating func heal() throws { try perform(.heal(nil)) }
 
-  /// Takes one message out of the air: the oldest of this kind on this link.
+  /// Drops the oldest in-flight message of this kind on this link.
   mutating func drop(
     _ kind: Message.Kind, _ from: Principal, _ to: Principal, view: View? = nil,
     sequence: SequenceNumber? = nil
@@ -94,7 +97,7 @@ struct TestCluster {
   }
 }
 
-/// The digest of the batch of one request.
+/// Names the digest of a batch that holds only the given request.
 func name(_ client: ClientID, _ timestamp: Int = 1) -> DigestName {
   .requests([RequestName(client, Timestamp(timestamp))])
 }

@@ -3,9 +3,11 @@ import Simulation
 import Testing
 
 @Suite struct `Altering a part of a VIEW-CHANGE or NEW-VIEW` {
-  /// One lie in a message of a faulty replica, and the rule that finds it out.
+  /// Alters a VIEW-CHANGE or NEW-VIEW from a faulty replica, delivers it, and returns the
+  /// recipient's rule result.
   ///
-  /// Something prepared at 1, a checkpoint is stable at 2: C and P are both full.
+  /// Checkpoint 2 is stable and sequence number 3 is prepared, so neither of the sets C and P is
+  /// empty.
   private func judged(_ alteration: String, of kind: String) throws -> RuleResult? {
     var page = try ScenarioHarness(
       "latency=60ms scheme=ideal K=2 L=4",
@@ -50,7 +52,7 @@ import Testing
     ("NEW-VIEW", "O 3 drop", .newViewComputed), ("NEW-VIEW", "O 3 digest null", .newViewComputed),
     ("NEW-VIEW", "O 3 n 4", .newViewComputed), ("NEW-VIEW", "O 3 view 0", .newViewComputed),
   ])
-  func `each lie is judged by the rule that it breaks`(
+  func `an altered VIEW-CHANGE or NEW-VIEW is rejected by the rule that it breaks, if any`(
     kind: String, alteration: String, rule: Rule
   ) throws {
     let finding = try #require(try judged(alteration, of: kind))
@@ -63,7 +65,7 @@ import Testing
     ("VIEW-CHANGE", "V R2 drop"), ("NEW-VIEW", "P 3 drop"), ("VIEW-CHANGE", "P 4 drop"),
     ("VIEW-CHANGE", "P 3 sender R2"), ("NEW-VIEW", "n 4"), ("VIEW-CHANGE", "C R9 drop"),
   ])
-  func `what is not there cannot be altered`(kind: String, alteration: String) {
+  func `altering a field or entry that the message lacks is an error`(kind: String, alteration: String) {
     #expect(throws: (any Error).self) { try judged(alteration, of: kind) }
   }
 }

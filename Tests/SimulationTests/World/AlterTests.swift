@@ -2,8 +2,9 @@ import PBFT
 import Simulation
 import Testing
 
-@Suite struct `One copy is altered by hand` {
-  /// The COMMITs of alice's first request are on their way, and R3 counts as faulty.
+@Suite struct `Altering one in-flight message` {
+  /// Returns a cluster in which the COMMITs for alice's first request are in flight, and `faulty`
+  /// is marked as faulty but behaves correctly.
   private func commitsOnTheirWay(faulty: ReplicaID? = r3) throws -> TestCluster {
     var testCluster = TestCluster()
     if let faulty {
@@ -31,7 +32,7 @@ import Testing
     (.sender(r2), .authentic, .refused),
     (.corrupt, .authentic, .refused),
   ])
-  func `each field is changed for one recipient only, and judged there`(
+  func `altering a field affects only one recipient's copy of the message`(
     alteration: Alteration, rule: Rule, verdict: Verdict
   ) throws {
     var testCluster = try commitsOnTheirWay()
@@ -51,12 +52,12 @@ import Testing
     #expect(findings(r1).map(\.rule) == [rule])
     #expect(findings(r1).map(\.verdict) == [verdict])
     #expect(findings(r2).map(\.rule) == [.commitCounts])
-    // Three of four suffice.
+    // The other three COMMITs still form a quorum.
     #expect(testCluster.executed(by: r1) == ["1:alice/1"])
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `an altered vote is signed again by its sender, and by nobody else`() throws {
+  @Test func `an altered vote is re-signed by its sender, but a corrupted vote is not`() throws {
     var testCluster = try commitsOnTheirWay()
     try testCluster.perform(.alter(commit(r3, r1), .sequence(SequenceNumber(2))))
     let altered = try #require(
@@ -71,7 +72,7 @@ import Testing
     #expect(corrupt.due == altered.due)
   }
 
-  @Test func `a message is withheld, repeated, or replaced by an earlier one`() throws {
+  @Test func `the alter command can withhold, repeat or replace a message with a stale one`() throws {
     var testCluster = try commitsOnTheirWay()
     try testCluster.perform(.alter(commit(r3, r1), .withheld))
     #expect(
@@ -101,7 +102,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `a PRE-PREPARE with another digest takes the requests behind it along`() throws {
+  @Test func `altering a PRE-PREPARE's digest to another request also swaps its batch`() throws {
     var testCluster = TestCluster()
     try testCluster.perform(.silence(r0))
     try testCluster.perform(.honest(r0))
@@ -113,7 +114,7 @@ import Testing
     try testCluster.perform(.alter(pre, .digest(name(bob))))
     let second = MessageReference.described(
       .prePrepare, from: .replica(r0), to: .replica(r2), view: nil, sequence: n1)
-    // The digest is not that of the request.
+    // A bogus digest has no batch, so it no longer matches the attached request.
     try testCluster.perform(.alter(second, .digest(.bogus)))
     try testCluster.run(70)
     #expect(testCluster.dismissals(.digestMatches, by: r2) == 1)
@@ -123,7 +124,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `a lie in a REPLY is outvoted`() throws {
+  @Test func `a client accepts the correct result despite one altered REPLY`() throws {
     var testCluster = try commitsOnTheirWay()
     try testCluster.run(until: .executed(1, by: r3))
     let reply = MessageReference.described(
@@ -134,7 +135,7 @@ import Testing
     #expect(testCluster.answers(to: alice).first?.hasPrefix("a from") == true)
   }
 
-  @Test func `what a correct sender signed stays as it is, but for what the network destroys`()
+  @Test func `a correct sender's message can be corrupted but not otherwise altered`()
     throws
   {
     var testCluster = try commitsOnTheirWay()
@@ -144,7 +145,7 @@ import Testing
       refused?.help
         == "make it faulty with `silence R1`, `equivocate R1` or `forge`, or use `corrupt`, which works on any message"
     )
-    // Corrupt bytes are a loss.
+    // A corrupted message fails authentication, which has the same effect as losing it.
     try testCluster.perform(.alter(commit(r1, r2), .corrupt))
     try testCluster.run(until: .executed(1))
     try testCluster.run(100)
@@ -152,7 +153,7 @@ import Testing
     #expect(!testCluster.world.isFaulty(r1))
   }
 
-  @Test func `an alteration that makes no sense is refused with what is possible`() throws {
+  @Test func `an impossible alteration is rejected with an explanation`() throws {
     var testCluster = try commitsOnTheirWay()
     #expect(
       refusal(testCluster, .alter(commit(r3, r1), .result("LIE")))?.description
@@ -179,7 +180,7 @@ import Testing
       refusal(testCluster, .alter(.number(9_999), .corrupt))?.reason == "there is no message #9999")
   }
 
-  @Test func `what has arrived can arrive once more, and does nothing`() throws {
+  @Test func `replaying delivered messages changes no replica's state`() throws {
     var testCluster = TestCluster()
     try testCluster.request(alice, "a")
     try testCluster.run(until: .accepted(alice))
@@ -198,7 +199,7 @@ import Testing
     try testCluster.run(500)
     #expect(testCluster.world.replicas.map(\.state) == before)
 
-    // From an old view too: every one of them is refused.
+    // After a view change, replayed PREPAREs from the old view are rejected.
     for replica in [r1, r2, r3] { try testCluster.fire(replica) }
     try testCluster.run(until: .view(View(1), .allCorrect))
     let votes = testCluster.traceEvents.compactMap { traceEvent -> Int? in

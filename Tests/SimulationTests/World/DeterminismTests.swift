@@ -3,11 +3,11 @@ import PBFT
 import Simulation
 import Testing
 
-/// An eventful run, and the hash of its trace lines.
+/// Compares the hash of each run's trace with a recorded hash.
 ///
-/// The hashes were first recorded from the simple engine, before it was optimised. They are those of
-/// release 93a83adb, whose behaviour `compat=` must restore to the byte.
-@Suite struct `The same seed and commands give the same happenings` {
+/// The hashes were first recorded before the engine was optimised. They are those of release
+/// 93a83adb, whose behaviour the `compat=` setting must reproduce byte for byte.
+@Suite struct `The same seed and commands give the same trace` {
   struct RecordedRun: Sendable, CustomTestStringConvertible {
     let name: String
     let replicas: Int
@@ -81,7 +81,7 @@ import Testing
   ]
 
   @Test(arguments: stories)
-  func `as when they were recorded`(_ story: RecordedRun) throws {
+  func `each recorded run reproduces its recorded trace hash`(_ story: RecordedRun) throws {
     let cluster = try #require(Cluster(replicaCount: story.replicas))
     var settings = Settings(cluster: cluster, batchSize: story.seed == 1 ? 4 : 1)
     settings.compatibility = .third

@@ -2,8 +2,9 @@ import PBFT
 import Simulation
 import Testing
 
-@Suite struct `Conditions on what happened` {
-  /// A view change with something in P, and a state transfer behind it.
+@Suite struct `Scenario conditions on messages, rules, disks and timers` {
+  /// Returns a run whose primary has just crashed, with a request prepared at R1 and R2 but unknown
+  /// to R3.
   private func story() throws -> ScenarioHarness {
     try ScenarioHarness(
       "latency=60ms scheme=ideal K=2 L=4",
@@ -18,7 +19,7 @@ import Testing
       """)
   }
 
-  @Test func `C, P, V and O are read where they were sent and taken`() throws {
+  @Test func `conditions can inspect the sets C, P, V and O of view-change messages`() throws {
     var page = try story()
     #expect(try !page.holds("R1 P 1") && !page.holds("R1 P empty") && !page.holds("R1 O empty"))
     try page.play("run until view 1 at any correct within 60s\nrun 200ms")
@@ -35,7 +36,7 @@ import Testing
     #expect(try page.holds("R2 C R1 and R2 C R2 and R2 sent VIEW-CHANGE n2 and not R2 P 1"))
   }
 
-  @Test func `exactly, at most and at least`() throws {
+  @Test func `numeric conditions support exactly, at most and at least`() throws {
     var page = try ScenarioHarness("latency=60ms scheme=ideal")
     try page.play("request alice append x a\nrequest alice append x b\nrun until executed 2")
     #expect(try page.holds("executed = 2 and R1 executed <= 2 and executed >= 1 and executed 1"))
@@ -45,7 +46,7 @@ import Testing
     #expect(try page.holds("R3 changing = 1 and not R3 view <= 9 and view = 0 at any correct"))
   }
 
-  @Test func `accepted by a rule is told as the catalogue counts it`() throws {
+  @Test func `the "accepted" condition for a rule agrees with the rule coverage counts`() throws {
     var page = try ScenarioHarness("latency=60ms scheme=ideal K=2 L=4")
     try page.play("cut R3<>*")
     for text in "abcdef" { try page.play("request alice append x \(text)") }
@@ -54,7 +55,7 @@ import Testing
     try page.play("heal\nrequest bob get x\nrequest bob get x\nrun until R3 executed 6 within 60s")
     #expect(try page.holds("R3 accepted state-transfer and not R0 accepted state-transfer"))
     #expect(try page.holds("accepted state-transfer at any correct"))
-    // What accepts at no replica was never counted, and the other way round.
+    // If the condition holds at some replica, the coverage must have counted that rule.
     for rule in Rule.allCases where rule.isOf(.pbft) && rule.feature == nil {
       let isSomewhere = try page.holds("accepted \(rule.name) at any correct")
       if isSomewhere { #expect(page.world.coverage[rule].accepted > 0, "\(rule.name)") }
@@ -62,7 +63,7 @@ import Testing
     #expect(try page.holds("R0 accepted within-watermarks"))
   }
 
-  @Test func `what was sent is counted as it happened`() throws {
+  @Test func `the "sent" condition counts the same messages as the trace`() throws {
     var page = try ScenarioHarness(
       "scheme=ideal seed=9 K=2 L=4 clients=3",
       "load 200ms\nlose *>* 10%\nrun 4s\ntwin R2 R0 | R1\nrun 1s\nfire R1 view-change\nfire R3 view-change\nrun 5s"
@@ -95,7 +96,7 @@ import Testing
     #expect(all.contains { $0.view == View(1) })
   }
 
-  @Test func `what is on a disk is there before anybody hears of it`() throws {
+  @Test func `the "disk" condition reflects what a replica has persisted`() throws {
     var page = try ScenarioHarness("latency=60ms scheme=ideal K=2 L=4")
     try page.play("request alice append x a\nrun until R1 pre-prepared 1")
     #expect(try page.holds("R1 disk pre-prepared 1 alice/1 and not R1 disk prepared 1"))
@@ -110,7 +111,7 @@ import Testing
     #expect(try page.holds("R2 disk stable 2 and not R2 disk stable 3"))
   }
 
-  @Test func `which timers run`() throws {
+  @Test func `the "timer" condition holds while the named timer is running`() throws {
     var page = try ScenarioHarness("latency=60ms scheme=ideal")
     #expect(try !page.holds("alice timer retry") && !page.holds("R1 timer view-change"))
     try page.play("cut R0>*\nrequest alice append x a\nrun 60ms")

@@ -26,7 +26,7 @@ import Testing
     ("", "R1 view 1.0", "spare=1"), ("", "R1 changing = 1.1", "spare=1"),
     ("", "violated held-once", "protocol=vr"),
   ])
-  func `is refused with the setting that it needs`(
+  func `an impossible condition is rejected with the name of the setting that it needs`(
     settings: String, condition: String, needed: String
   ) throws {
     for lines in [
@@ -45,7 +45,7 @@ import Testing
     #expect(try play("world \(settings) compat=93a83adb\nexpect not \(condition)\n").passed)
   }
 
-  @Test func `is refused as the goal of a search`() {
+  @Test func `an impossible condition is rejected as the goal of an attack search`() {
     #expect(throws: CommandError.self) {
       try AttackSearch(
         for: .rolledBack(n1, nil, .anyCorrect), from: World(Configuration()), limits: SearchLimits()
@@ -53,7 +53,7 @@ import Testing
     }
   }
 
-  @Test func `does not hold in any random run`() {
+  @Test func `a condition rejected as impossible never holds in a random run`() {
     var (refused, held) = (0, 0)
     for seed in Seeds.part(0, of: 1, outOf: 60) {
       var walk = RandomWalk(seed: seed, mixed: seed % 2 == 0)
@@ -76,7 +76,7 @@ import Testing
     #expect(refused > 100 && held > 100)
   }
 
-  @Test func `does not include linearizability, which a search finds under any settings`() throws {
+  @Test func `a search can target linearizability even without tentative execution or fast reads`() throws {
     let world = World(Configuration(settings: Settings(rulesOff: [.replyQuorum]), scheme: .ideal))
     var search = try AttackSearch(
       for: .violated(.linearizable), from: world, limits: SearchLimits(plans: 3_000))

@@ -3,7 +3,7 @@ import Search
 import Simulation
 import Testing
 
-@Suite struct `The same again, and any moment again` {
+@Suite struct `Reproducing runs and revisiting steps` {
   private func worlds(scheme: Scheme = .ideal) -> (World, World) {
     let configuration = Configuration(seed: 7, scheme: scheme)
     return (World(configuration), World(configuration))
@@ -26,7 +26,7 @@ import Testing
   ]
 
   @Test(arguments: [1, 2, 3] as [UInt64])
-  func `the same seed and commands give the same happenings`(seed: UInt64) {
+  func `the same seed and commands give the same events`(seed: UInt64) {
     var one = RandomWalk(seed: seed)
     one.injectFaults(rounds: 60)
     var configuration = one.world.configuration
@@ -44,7 +44,7 @@ import Testing
     #expect(different.inFlight != again.inFlight || different.pendingTimers != again.pendingTimers)
   }
 
-  @Test func `real signatures and ideal ones tell the same story`() throws {
+  @Test func `real and ideal signatures produce the same events`() throws {
     var real = World(Configuration(seed: 7, scheme: .ed25519))
     var ideal = World(Configuration(seed: 7, scheme: .ideal))
     for command in script.prefix(8) {
@@ -53,7 +53,7 @@ import Testing
   }
 
   @Test(arguments: [Scheme.ideal, .ed25519])
-  func `any moment reached by going back and forth is what a straight run passes through`(
+  func `seeking to any step gives the same state and events as running straight through`(
     scheme: Scheme
   ) throws {
     let configuration = Configuration(seed: 7, scheme: scheme)
@@ -90,7 +90,7 @@ import Testing
     }
   }
 
-  @Test func `acting in the past opens a branch and keeps the old future`() throws {
+  @Test func `a new command at a past step creates a branch and keeps the original one`() throws {
     var history = History(Configuration(seed: 7, scheme: .ideal))
     try history.perform(.request(alice, .append(key: "x", value: "a")))
     try history.perform(.run(.seconds(2)))
@@ -110,14 +110,14 @@ import Testing
     #expect(history.step == end && history.world == old)
     history.go(to: 1)
     #expect(history.step == newEnd && history.world == new)
-    // Before the fork both are the same.
+    // Both branches have the same state at the fork.
     history.seek(1)
     let before = history.world
     history.go(to: 0, step: 1)
     #expect(history.world == before)
   }
 
-  @Test func `doing in the past what was done there opens no branch`() throws {
+  @Test func `repeating the recorded commands from a past step creates no branch`() throws {
     var history = History(Configuration(seed: 7, scheme: .ideal))
     try history.perform(.request(alice, .append(key: "x", value: "a")))
     try history.perform(.run(.seconds(2)))

@@ -3,9 +3,11 @@ import SeedSupport
 import Simulation
 import Testing
 
-/// Where a world stands, whatever way has led there.
-@Suite struct `The situation of a world` {
-  /// A world on its way: with a crashed primary, so that views change, or without.
+/// A search key identifies a simulation state regardless of the order of events that produced it.
+@Suite struct `Search keys` {
+  /// Returns a simulation under load with messages in flight.
+  ///
+  /// For even seeds the primary has crashed, which causes a view change.
   private func busy(_ seed: UInt64) throws -> World {
     let settings = Settings(checkpointInterval: 2, logSize: 4, assignAhead: 4)
     var world = World(
@@ -23,12 +25,13 @@ import Testing
   }
 
   @Test(arguments: 0..<2)
-  func `is the same exactly where all is the same but the way, the time and the chance`(part: Int)
+  func `search keys are equal exactly when states match apart from order, time and randomness`(part: Int)
     throws
   {
     var (ways, merged) = (0, 0)
     for seed in Seeds.part(part, of: 2, outOf: 12) {
-      // One world is asked at every step, and its twin only where both have come to.
+      // Keep two copies of each state to detect stale caching: one computes its key after every
+      // delivery, and the other only from scratch.
       let start = try busy(seed)
       var worlds = [(asked: start, unasked: start)]
       var bits: [ReferenceSearchKey: SearchKey] = [:]
@@ -55,11 +58,11 @@ import Testing
         next += 1
       }
     }
-    // Many orders lead to the same: that is what it is for.
+    // Many delivery orders must share a key, because merging them is the key's purpose.
     if Seeds.chosen == nil { #expect(merged * 5 > ways && ways > 1_000, "\(merged) of \(ways)") }
   }
 
-  @Test func `tells apart what is done to a world`() throws {
+  @Test func `different commands lead to different search keys`() throws {
     let world = try busy(3)
     let first = try #require(world.inFlight.first?.id)
     let link = LinkPattern(from: .replica(r1), to: .replica(r2))
@@ -78,7 +81,7 @@ import Testing
       let earlier = seen.updateValue("\(command)", forKey: other.searchKey())
       #expect(earlier == nil, "\(command) leads where \(earlier ?? "") does")
     }
-    // Time that only passes changes nothing.
+    // Advancing the clock without any event does not change the key.
     _ = try unchanged.perform(.run(.microseconds(1)))
     #expect(seen[unchanged.searchKey()] == "nothing")
   }

@@ -4,11 +4,11 @@ import Testing
 
 @testable import Simulation
 
-/// What shares its parts with its copies says the same as what is plain and copied whole.
-@Suite struct `Lists that share their parts` {
+/// Compares collections that share storage between copies with plain arrays.
+@Suite struct `Collections with shared storage` {
   private static let runs = 40
 
-  @Test func `a list is a plain array, and so is each copy of it`() {
+  @Test func `a ChunkedList and its copies behave like independent arrays`() {
     for seed in Seeds.part(0, of: 1, outOf: Self.runs) {
       var chance = SplitMix64(seed)
       var pairs = [(list: ChunkedList<Int>(), plain: [Int]())]
@@ -31,7 +31,7 @@ import Testing
     }
   }
 
-  @Test func `a digest stands where it was first added, in each copy`() {
+  @Test func `a DigestList and its copy keep each digest at its first insertion index`() {
     let digests = (0..<3_000).map { Digest(of: [UInt8($0 & 255), UInt8($0 >> 8)]) }
     for seed in Seeds.part(0, of: 1, outOf: 4) {
       var chance = SplitMix64(seed)
@@ -55,7 +55,7 @@ import Testing
     }
   }
 
-  @Test func `a ledger finds what a plain one finds by going through everything`() {
+  @Test func `a ClientRequestLog matches a naive linear-search implementation`() {
     let signers = [0, 1].map {
       Signer(owner: $0 == 0 ? .client(alice) : .replica(r0), seed: 1, scheme: .ideal)
     }
@@ -66,7 +66,8 @@ import Testing
       var requests: [Request] = []
       for number in 0..<1_500 {
         if requests.isEmpty || below(4) == 0 {
-          // Hardly ever out of order, sometimes twice, sometimes in the name of the client.
+          // Timestamps mostly increase, but some are out of order or repeated, and some requests
+          // are forged by R0.
           let timestamp = [number, number, number, below(number + 1), .max - below(3)][below(5)]
           let request = Request(
             .add(key: "x", amount: below(2)), timestamp: Timestamp(timestamp), client: alice,

@@ -2,8 +2,8 @@ import PBFT
 import Simulation
 import Testing
 
-@Suite struct `A world that runs` {
-  @Test func `executes a request and answers its client`() throws {
+@Suite struct `Simulation smoke test` {
+  @Test func `the default cluster executes a request and answers its client`() throws {
     var history = History(Configuration())
     try history.perform(.request(ClientID(0), .append(key: "x", value: "a")))
     try history.perform(

@@ -4,7 +4,8 @@ import Testing
 @testable import PBFT
 @testable import Simulation
 
-/// Changes one stored property at a time, to a value that it has at another step of a random run.
+/// Checks which stored properties affect equality, hashes and search keys, by replacing one
+/// property at a time with its value from another step of a random run.
 @Suite struct `Comparing states` {
   /// States from random runs with all optional features, and from VR.
   static let runs: [[World]] =
@@ -32,7 +33,7 @@ import Testing
       }
   }
 
-  @Test func `a replica's hash and search key notice its properties`() {
+  @Test func `a replica's hash and search key depend on all but the listed properties`() {
     let fields: [Field<Replica>] = [
       Field("id", \.id), Field("settings", \.settings), Field("signer", \.signer),
       Field("tells", \.tells), Field("lastExecuted", \.lastExecuted), Field("state", \.state),
@@ -63,19 +64,20 @@ import Testing
     #expect(
       fields.missing(from: samples[0][0]) == []
         && ofEpoch.missing(from: samples[0][0].epochState) == [])
-    // `tells` is constant in a run, `epochEnd` follows from the state, and only release 0.1 hashes the view of the last execution.
+    // The hash may ignore these properties: the reporting level is constant in a run, `epochEnd`
+    // follows from the state, and only release 0.1 hashes `lastExecutionView`.
     #expect(
       (fields + ofEpoch).unnoticed(in: samples, by: hash) == [
         "tells", "epochEnd", "lastExecutionView",
       ])
-    // The search ignores times and tokens as well.
+    // The search key also ignores clocks, timeout counts and timer tokens.
     #expect(
       (fields + ofEpoch).unnoticed(in: samples, by: \.situation) == [
         "tells", "epochEnd", "lastExecutionView", "timeoutsInVain", "lastToken", "clock",
       ])
   }
 
-  @Test func `the hash notices each setting`() {
+  @Test func `the hash of the settings depends on every setting`() {
     let fields: [Field<Settings>] = [
       Field("protocol", \.protocol), Field("checkpointInterval", \.checkpointInterval),
       Field("logSize", \.logSize), Field("assignAhead", \.assignAhead),
@@ -89,7 +91,8 @@ import Testing
     var released = Settings()
     released.compatibility = .first
     #expect(fields.unnoticed(in: [Self.runs.map { $0[0].settings } + [released]], by: hash) == [])
-    // Setting one of the first three also sets the last two.
+    // The cluster, disabled rules and primary order are checked separately below, because setting
+    // one also updates the thresholds and the membership.
     #expect(
       fields.missing(from: released) == ["cluster", "rulesOff", "primaries", "needs", "members"])
     let others = [
@@ -99,7 +102,7 @@ import Testing
     #expect(Set(others.map(hash)).count == others.count)
   }
 
-  @Test func `a slot's hash notices its properties`() {
+  @Test func `a slot's hash depends on every property except its derived vote counts`() {
     let fields: [Field<Slot>] = [
       Field("sequence", \.sequence), Field("prePrepare", \.prePrepare), Field("batches", \.batches),
       Field("prepareVotes", \.prepareVotes), Field("commitVotes", \.commitVotes),
@@ -112,7 +115,7 @@ import Testing
     #expect(fields.unnoticed(in: samples, by: hash) == [])
   }
 
-  @Test func `a client's hash and search key notice its properties`() {
+  @Test func `a client's hash and search key depend on all but the listed properties`() {
     let fields: [Field<Client>] = [
       Field("id", \.id), Field("settings", \.settings), Field("signer", \.signer),
       Field("outstanding", \.outstanding), Field("replies", \.replies), Field("others", \.others),
@@ -123,13 +126,14 @@ import Testing
     ]
     let samples = Self.runs.map { $0.flatMap(\.clients) }
     #expect(fields.missing(from: samples[0][0]) == [])
-    // A client's key follows from its name, and the search takes the settings from the replicas.
+    // The signer is derived from the client's ID, and the search key takes the settings from the
+    // replicas.
     #expect(fields.unnoticed(in: samples, by: hash) == ["signer"])
     #expect(
       fields.unnoticed(in: samples, by: \.situation) == ["signer", "settings", "accepted", "token"])
   }
 
-  @Test func `equality, the hash and the search key of a simulation notice its properties`() {
+  @Test func `a simulation's equality, hash and search key ignore only the listed properties`() {
     let fields: [Field<World>] = [
       Field("now", \.now), Field("step", \.step), Field("replicas", \.replicas),
       Field("nodes", \.nodes), Field("clients", \.clients), Field("eventQueue", \.eventQueue),
@@ -168,7 +172,7 @@ import Testing
 /// A stored property that can be copied from one value to another, even if it is read-only.
 private struct Field<Root> {
   let name: String
-  /// Nil if both have the same value there.
+  /// Returns `into` with this property taken from `from`, or nil if the property is already equal.
   let copy: (_ from: Root, _ into: Root) -> Root?
 
   init<Value: Equatable>(_ name: String, _ path: KeyPath<Root, Value>) {
@@ -185,12 +189,12 @@ private struct Field<Root> {
 }
 
 extension Array {
-  /// The stored properties of a value that are not listed.
+  /// Returns the names of the stored properties of `value` that this list omits.
   fileprivate func missing<Root>(from value: Any) -> Set<String> where Element == Field<Root> {
     Set(Mirror(reflecting: value).children.compactMap(\.label)).subtracting(map(\.name))
   }
 
-  /// The properties of which no change alters the key.
+  /// Returns the names of the fields whose sampled changes never alter `key`.
   fileprivate func unnoticed<Root>(in runs: [[Root]], by key: (Root) -> some Equatable) -> Set<
     String
   > where Element == Field<Root> {

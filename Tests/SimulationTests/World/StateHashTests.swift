@@ -4,8 +4,8 @@ import SeedSupport
 import Simulation
 import Testing
 
-@Suite struct `Equal worlds, and their hashes` {
-  /// What can be read of a world from outside and its hash covers.
+@Suite struct `Equality and hashes of simulation states` {
+  /// The publicly readable parts of a simulation that its state hash covers.
   private struct Parts: Equatable {
     let replicas: [Replica]
     let clients: [Client]
@@ -35,8 +35,8 @@ import Testing
     }
   }
 
-  /// The history of a random walk, with twins and whatever else goes wrong, and every world that it went
-  /// through.
+  /// Returns the history of a random faulty run that includes a twin replica, and the state after
+  /// each step.
   private func walked(_ seed: UInt64, rounds: Int) throws -> (history: History, worlds: [World]) {
     var walk = RandomWalk(seed: seed)
     walk.injectFaults(rounds: rounds)
@@ -47,7 +47,7 @@ import Testing
       for command in commands {
         var command = command
         if case .run(let duration) = command {
-          // Step by step, so that no moment is missed.
+          // Run one event at a time, so that the state after every step is recorded.
           let end = history.world.now + duration
           while let due = history.world.next?.due, due <= end {
             guard (try? history.perform(.step)) != nil else { break }
@@ -69,7 +69,7 @@ import Testing
   }
 
   @Test(arguments: 0..<4)
-  func `any moment reached again is equal and has the same hash`(part: Int) throws {
+  func `revisiting a step gives an equal state and the same hash`(part: Int) throws {
     for seed in Seeds.part(part, of: 4, outOf: 12) {
       var (history, worlds) = try walked(seed, rounds: 40)
       guard worlds.count == history.end + 1 else {
@@ -95,7 +95,7 @@ import Testing
   }
 
   @Test(arguments: 0..<4)
-  func `two moments have the same hash only where nothing else is there`(part: Int) throws {
+  func `two steps have the same hash only if their visible state is equal`(part: Int) throws {
     var (moments, repetitions) = (0, 0)
     for seed in Seeds.part(part, of: 4, outOf: 24) {
       let worlds = try walked(seed, rounds: 90).worlds
@@ -114,13 +114,13 @@ import Testing
         if step > 0, world == worlds[step - 1] { fail("step \(step) changed nothing", seed) }
       }
     }
-    // Most steps change something: a hash that never moved would be found here.
+    // Most steps change the state, so this check would catch a constant hash.
     if Seeds.chosen == nil {
       #expect(moments > 1_000 && repetitions * 10 < moments, "\(repetitions) of \(moments)")
     }
   }
 
-  @Test func `the way that has led there does not count`() throws {
+  @Test func `the state hash does not depend on how the state was reached`() throws {
     let start = try busy()
     let link = LinkPattern(from: .replica(r1), to: .replica(r2))
     var (one, other) = (start, start)
@@ -128,7 +128,7 @@ import Testing
     for command: Command in [.cut(link), .crash(r3)] { _ = try other.perform(command) }
     #expect(one == other && one.stateHash == other.stateHash)
 
-    // Two steps more, and everything as before.
+    // Adding and healing a fault takes two steps but restores the same hash.
     var back = start
     let fault = Command.delay(link, by: .milliseconds(10))
     for command in [fault, .heal(link)] { _ = try back.perform(command) }
@@ -136,13 +136,13 @@ import Testing
     #expect(back != start && back.step == start.step + 2)
   }
 
-  @Test func `real signatures and ideal ones make equal worlds`() throws {
+  @Test func `real and ideal signatures give equal states and hashes`() throws {
     var worlds = [Scheme.ed25519, .ideal].map { World(Configuration(seed: 7, scheme: $0)) }
     for command in script.prefix(9) {
       for index in worlds.indices { _ = try worlds[index].perform(command) }
       #expect(worlds[0] == worlds[1] && worlds[0].stateHash == worlds[1].stateHash)
     }
-    // Whether a signature is authentic counts, however it was made.
+    // Under either scheme, the hash depends on whether a signature is valid.
     var corrupted = worlds
     let first = try #require(worlds[0].inFlight.first { $0.message.isOfAuthor }?.id)
     for index in worlds.indices {
@@ -152,7 +152,7 @@ import Testing
     #expect(corrupted[0] == corrupted[1] && corrupted[0].stateHash == corrupted[1].stateHash)
   }
 
-  // MARK: One story, in every process
+  // MARK: Stability across processes
 
   private let script: [Command] = [
     .request(alice, .append(key: "x", value: "a")), .run(.milliseconds(120)),
@@ -167,10 +167,12 @@ import Testing
     .rule(.joinWeak, isOn: false), .run(.seconds(3)), .twin(r3, []), .run(.seconds(5)),
   ]
 
-  /// Recorded; whoever changes the protocol or what a hash covers on purpose records it again.
+  /// The recorded hash.
+  ///
+  /// Update it after a deliberate change to the protocol or to what the hash covers.
   private let expected = "~84f9f2b6058300cd"
 
-  @Test func `the same story has the same hash in every process`() throws {
+  @Test func `a fixed script gives the recorded hash in every process`() throws {
     var world = World(Configuration(seed: 7, scheme: .ideal))
     var hashes = Fingerprint()
     for command in script {
@@ -180,9 +182,9 @@ import Testing
     #expect(StateHash(bits: hashes.bits).description == expected, "\(world)")
   }
 
-  // MARK: What counts
+  // MARK: Changes that affect the hash
 
-  /// A world in the middle of agreement, with held messages and a crashed replica.
+  /// Returns a simulation after three seconds of steady load, with messages in flight.
   private func busy() throws -> World {
     var world = World(Configuration(seed: 7, clientCount: 3, scheme: .ideal))
     _ = try world.perform(.load(every: .milliseconds(150)))
@@ -190,7 +192,7 @@ import Testing
     return world
   }
 
-  @Test func `every command leads to a state of its own`() throws {
+  @Test func `different commands lead to different state hashes`() throws {
     var world = try busy()
     let copies = world.inFlight
     let held = try #require(copies.last?.id)
@@ -255,7 +257,7 @@ import Testing
     #expect(seen.count == commands.count + 1)
   }
 
-  @Test func `another beginning is another state`() {
+  @Test func `different configurations give different initial state hashes`() {
     var configurations = Array(repeating: Configuration(scheme: .ideal), count: 12)
     configurations[1].seed = 2
     configurations[2].clientCount = 3
@@ -273,9 +275,9 @@ import Testing
     #expect(World(configurations[0]) != World(configurations[1]))
   }
 
-  // MARK: As text
+  // MARK: Text form
 
-  @Test func `a hash is read as it is written, and nothing else is`() {
+  @Test func `a state hash round-trips through text, and malformed text is rejected`() {
     for bits: UInt64 in [0, 1, 0xA41F_C09E_5B2D_7716, .max] {
       let hash = StateHash(bits: bits)
       #expect(StateHash(hash.description) == hash && hash.description.count == 17)
