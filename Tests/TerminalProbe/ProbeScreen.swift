@@ -12,7 +12,7 @@ let rainbow = Theme(
   sixteen: [.standard] + (1...6).map { TextAttributes(.index($0)) },
   monochrome: [[], .bold, .reverse, .underline])
 
-/// The known picture: a title, a framed rainbow, and the latest inputs.
+/// Draws the screen that the tests expect: a title, a box of coloured dots, and the latest inputs.
 func draw(size: Size, glyphs: Glyphs, about: String, log: [String]) -> CellBuffer {
   var buffer = CellBuffer(size: size)
   buffer.put("probe \(size.columns)x\(size.rows) \(about)", at: .zero)
@@ -40,7 +40,7 @@ func describe(_ input: Input) -> String {
   }
 }
 
-/// Says what a picture costs to draw and send, when little and when everything changes.
+/// Reports the time to draw a frame, and to send it when a few cells or all cells have changed.
 func benchmark(_ console: inout Console) -> QuitReason? {
   let size = console.size
   func picture(_ step: Int) -> CellBuffer {

@@ -1,5 +1,5 @@
-// A program for the tests of Terminal to run in a real one: it draws a known picture, writes down every
-// input it gets, and on capital letters falls over in various ways.
+// A helper program that the Terminal tests run in a real terminal. It draws a fixed screen and logs
+// every input. Certain capital letters make it crash, exit or hang.
 
 import Cells
 import Terminal
@@ -28,7 +28,9 @@ func start() throws(ConsoleError) {
   reason?.die()
 }
 
-/// Returns the signal to die of, if one came.
+/// Runs the input loop.
+///
+/// Returns the reason if a signal ended the loop, or nil if the user pressed q.
 func run(_ console: inout Console) -> QuitReason? {
   var log: [String] = []
   var isDeaf = false
@@ -36,7 +38,7 @@ func run(_ console: inout Console) -> QuitReason? {
     let picture = draw(
       size: console.size, glyphs: console.glyphs, about: "\(console.depth)", log: log)
     console.present(picture, theme: rainbow)
-    // No longer answers anybody.
+    // Simulate a hung program that ignores all input.
     while isDeaf { _ = usleep(1000) }
     for input in console.wait() {
       switch input {
@@ -58,7 +60,7 @@ func run(_ console: inout Console) -> QuitReason? {
   }
 }
 
-/// Ends the program in the way a letter stands for.
+/// Crashes, exits or prints a warning, depending on `letter`.
 func fall(_ letter: Character) {
   switch letter {
   case "F": fatalError("the probe fell over")
@@ -74,7 +76,7 @@ func fall(_ letter: Character) {
 
 func endless(_ depth: Int) -> Int { depth < 0 ? 0 : endless(depth + 1) + depth }
 
-/// Adds a line to the file that is named behind `--record`, for who cannot see the screen.
+/// Appends a line to the file named by `--record`, for tests that cannot read the screen.
 func record(_ line: String) {
   guard let place = CommandLine.arguments.firstIndex(of: "--record") else { return }
   let file = open(CommandLine.arguments[place + 1], O_WRONLY | O_CREAT | O_APPEND, 0o600)

@@ -3,12 +3,12 @@ import Testing
 import TmuxSupport
 
 extension RealTerminal {
-  @Suite struct `Refusals` {
+  @Suite struct `Errors when opening the console` {
     @Test(arguments: [
       ("-u TERM", ConsoleError.noName), ("TERM=", .noName),
       ("TERM=nonsense", .unknownName("nonsense")), ("TERM=dumb", .dumb("dumb")),
     ])
-    func `a terminal that cannot show pictures is told so, and nothing else`(
+    func `an unusable TERM gives an error and leaves the terminal modes unchanged`(
       environment: String, error: ConsoleError
     ) async throws {
       let terminal = try Tmux()
@@ -23,7 +23,7 @@ extension RealTerminal {
     }
 
     @Test(.enabled(if: (try? Tmux.shell("command -v setsid")) != nil))
-    func `a program without a terminal is told so`() async throws {
+    func `starting without a controlling terminal gives an error`() async throws {
       let terminal = try Tmux()
 
       try terminal.runProbe(before: "setsid -w")
@@ -31,13 +31,13 @@ extension RealTerminal {
       try await terminal.shows("probe: \(ConsoleError.noTerminal)\n$")
     }
 
-    @Test func `a terminal newer than the system's list is taken for xterm`() async throws {
+    @Test func `an unknown xterm variant is treated as a 256-colour xterm`() async throws {
       let terminal = try await Probe.started(environment: "TERM=xterm-newer-than-all")
 
       #expect(try terminal.screen().contains("indexed256"))
     }
 
-    @Test func `every refusal says what to try`() {
+    @Test func `the error for an unknown TERM suggests a value to try`() {
       #expect(
         ConsoleError.unknownName("nonsense").description == """
           this system has no description of TERM=nonsense

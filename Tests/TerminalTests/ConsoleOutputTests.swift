@@ -3,8 +3,8 @@ import Testing
 import TmuxSupport
 
 extension RealTerminal {
-  @Suite struct `Pictures` {
-    @Test func `what is drawn is what is seen`() async throws {
+  @Suite struct `Console output` {
+    @Test func `the terminal shows exactly the frame that was drawn`() async throws {
       let terminal = try await Probe.started()
 
       let screen = try terminal.screen()
@@ -23,7 +23,7 @@ extension RealTerminal {
       ("LANG=C.UTF-8", "●"), ("-u LANG", "●"), ("LANG=xx_XX.UTF-8", "●"),
       ("LANG=C", "*"), ("LC_ALL=POSIX", "*"), ("TERM=linux", "*"),
     ])
-    func `dots are drawn where the locale and the terminal have them`(
+    func `glyphs fall back to ASCII if the locale or terminal lacks Unicode`(
       environment: String, dot: String
     ) async throws {
       let terminal = try await Probe.started(environment: environment)
@@ -35,7 +35,7 @@ extension RealTerminal {
       ("TERM=xterm-256color", "indexed256", "38;5;75"), ("TERM=xterm", "sixteen", "[31m"),
       ("TERM=vt100", "none", "[1m"),
     ])
-    func `colours are those of the terminal's depth`(
+    func `colour sequences match the terminal's colour depth`(
       environment: String, depth: String, sequence: String
     ) async throws {
       let terminal = try await Probe.started(environment: environment)
@@ -47,7 +47,7 @@ extension RealTerminal {
     }
 
     @Test(.enabled(if: Tmux.canDescribeTerminals))
-    func `where colours are given as light, a palette's index becomes that colour`() async throws {
+    func `a direct-colour terminal receives palette colours as RGB values`() async throws {
       let folder = FileManager.default.temporaryDirectory.appendingPathComponent(UUID().uuidString)
       try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
       defer { try? FileManager.default.removeItem(at: folder) }
@@ -67,7 +67,7 @@ extension RealTerminal {
       #expect(try terminal.colouredScreen().contains("38;2;95;175;255"))
     }
 
-    @Test func `without colour there is still emphasis, and nothing of colour is sent`()
+    @Test func `with colour off, the output uses bold but no colour sequences`()
       async throws
     {
       let terminal = try Tmux()
@@ -86,11 +86,11 @@ extension RealTerminal {
       #expect(!bytes.contains(#/\x1B\[([0-9;]*;)?[34][0-9](;[0-9;]*)?m/#))
     }
 
-    @Test func `the size is the terminal's, not what LINES and COLUMNS say`() async throws {
+    @Test func `the screen size comes from the terminal, not from LINES and COLUMNS`() async throws {
       _ = try await Probe.started(columns: 70, rows: 20, environment: "LINES=30 COLUMNS=90")
     }
 
-    @Test func `a storm of sizes, down to one cell, ends with the right picture`() async throws {
+    @Test func `the screen is correct after rapid resizes down to a single cell`() async throws {
       let terminal = try await Probe.started()
 
       for step in 0..<12 {
@@ -104,7 +104,7 @@ extension RealTerminal {
       try await terminal.shows("resize 64x20")
     }
 
-    @Test func `what somebody else wrote on the screen is gone after Ctrl-L`() async throws {
+    @Test func `pressing Ctrl-L redraws over output from another process`() async throws {
       let terminal = try await Probe.started()
       try Tmux.shell("printf 'broadcast message' > \(terminal.value("#{pane_tty}"))")
       try await terminal.shows("broadcast")
@@ -116,7 +116,7 @@ extension RealTerminal {
     }
 
     #if os(Linux)
-      @Test func `nothing is burnt while idle`() async throws {
+      @Test func `an idle program never wakes up`() async throws {
         let terminal = try await Probe.started()
         let process = try #require(try terminal.probeID())
         func switches() throws -> String {
@@ -133,6 +133,6 @@ extension RealTerminal {
 }
 
 extension Tmux {
-  /// Whether a terminal can be made up for a test.
+  /// Whether `tic` is installed, so that a test can compile its own terminfo entry.
   static let canDescribeTerminals = (try? shell("command -v tic")) != nil
 }

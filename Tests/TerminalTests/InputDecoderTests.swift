@@ -3,10 +3,11 @@ import Testing
 
 @testable import Terminal
 
-@Suite struct `What a terminal sends` {
+@Suite struct `Decoding terminal input` {
   private static let right: [UInt8] = [27, 91, 67]
 
-  /// All that comes of these pieces, with a pause after each.
+  /// Returns the inputs decoded from `pieces`, letting any unfinished escape sequence time out
+  /// after each piece.
   private func inputs(_ pieces: [UInt8]..., isLatin1: Bool = false) -> [Input] {
     var decoder = InputDecoder(isLatin1: isLatin1)
     for piece in pieces {
@@ -16,7 +17,7 @@ import Testing
     return decoder.take()
   }
 
-  @Test func `of a burst so many are taken at a time, in order`() {
+  @Test func `a burst of inputs can be read in order in batches of limited size`() {
     var decoder = InputDecoder()
     decoder.take(Array("abcde".utf8))
     var taken: [[Input]] = []
@@ -25,12 +26,12 @@ import Testing
   }
 
   @Test(arguments: [false, true])
-  func `after any two bytes, together or apart, → is still →`(isLatin1: Bool) {
+  func `the right arrow key is decoded after any two preceding bytes`(isLatin1: Bool) {
     for first in UInt8.min...UInt8.max {
       for second in UInt8.min...UInt8.max {
         let together = inputs([first, second] + Self.right, isLatin1: isLatin1)
         let apart = inputs([first], [second], Self.right, isLatin1: isLatin1)
-        // Escape and → together are a key of Alt on some terminals: an Escape, and the key.
+        // Some terminals send Alt-Right as Esc followed by Right, which decodes as those two keys.
         #expect(together.last == .key(.right), "\(first) \(second)")
         #expect(apart.last == .key(.right), "\(first), \(second)")
         #expect(together.count <= 3 && apart.count <= 3)
@@ -39,7 +40,7 @@ import Testing
   }
 
   @Test(arguments: ["é", "节", "😀", "R"])
-  func `a letter arrives in whatever pieces it comes`(letter: Character) {
+  func `a UTF-8 character is decoded wherever its bytes are split`(letter: Character) {
     let bytes = Array(String(letter).utf8)
     for cut in 0...bytes.count {
       #expect(
@@ -47,10 +48,10 @@ import Testing
     }
   }
 
-  @Test func `in Latin-1 a byte is a letter, elsewhere one that is no whole letter is nothing`() {
+  @Test func `a high byte is a character in Latin-1, and invalid UTF-8 is ignored`() {
     #expect(inputs([0xE9], isLatin1: true) == [.key(.character("é"))])
     #expect(inputs([0xE9]).isEmpty)
-    // An overlong blank, half of a pair, and more than there is.
+    // These are an overlong space, a lone surrogate, and a value above U+10FFFF.
     #expect(inputs([0xC0, 0xA0], [0xED, 0xA0, 0x80], [0xF5, 0x80, 0x80, 0x80]).isEmpty)
   }
 
@@ -60,7 +61,7 @@ import Testing
     "\u{1B}Xstring\u{1B}\\", "\u{1B}[?62;1;4c", "\u{1B}[24;80R", "\u{1B}[?2026;2$y",
     "\u{1B}[I", "\u{1B}[O", "\u{1B}[8;24;80t", "\u{1B}[27;5;113~", "\u{1B}[113;5u",
   ])
-  func `answers of the terminal are no keys, however they are cut`(answer: String) {
+  func `terminal replies are not decoded as keys, wherever they are split`(answer: String) {
     let bytes = Array(answer.utf8)
     for cut in 2...bytes.count {
       var decoder = InputDecoder()
@@ -76,7 +77,7 @@ import Testing
     ("rgb:f/f/f", true), ("rgb:fdfd/f6f6/e3e3", true), ("rgb:0000/2b2b/3636", false),
     ("rgba:ffff/ffff/ffff/8000", true), ("rgb:0000/ffff/0000", true), ("rgb:0/0/ffff", false),
   ])
-  func `the background is light or dark, and no key, however the answer is cut`(
+  func `a background-colour reply decodes as light or dark, wherever it is split`(
     colour: String, isLight: Bool
   ) {
     for end in ["\u{7}", "\u{1B}\\"] {
@@ -85,7 +86,7 @@ import Testing
         var decoder = InputDecoder()
         decoder.awaitsAnswer = true
         decoder.take(bytes[..<cut])
-        // A hiccup of the line does not end an answer, wherever it comes.
+        // A short delay at any point must not make the decoder abandon the reply.
         if let patience = decoder.sequenceTimeout { #expect(patience >= .milliseconds(500)) }
         decoder.take(bytes[cut...])
         #expect(
@@ -100,11 +101,11 @@ import Testing
     "]11;rgb:ffff/ffff", "]11;rgb:ffff/ffff/ffff/ffff", "]11;rgb:fffff/0/0", "]11;rgb:xx/00/00",
     "]11;rgb:", "]11;?", "]111;rgb:f/f/f", "]11;white", "P11;rgb:f/f/f", "]11;rgb:f/f/-f",
   ])
-  func `what is no whole answer says nothing of the background, and is no key`(answer: String) {
+  func `a malformed background-colour reply produces no input`(answer: String) {
     #expect(inputs(Array("\u{1B}\(answer)\u{7}".utf8)).isEmpty)
   }
 
-  @Test func `an answer that is cut off takes no key and is none`() {
+  @Test func `a truncated terminal reply is dropped without swallowing the next key`() {
     let answer = Array("\u{1B}]11;rgb:ffff/ffff/ffff\u{1B}\\".utf8)
     for cut in 2..<answer.count - 1 {
       var decoder = InputDecoder()
@@ -115,7 +116,7 @@ import Testing
     }
   }
 
-  @Test func `the background can be heard before the keys that were typed earlier`() {
+  @Test func `the background colour can be read ahead of keys that arrived earlier`() {
     var decoder = InputDecoder()
     decoder.take("ab\u{1B}]11;rgb:f/f/f\u{7}c".utf8)
     #expect(decoder.takeBackground() == .background(isLight: true))
@@ -123,7 +124,7 @@ import Testing
     #expect(decoder.take() == ["a", "b", "c"].map { .key(.character($0)) })
   }
 
-  @Test func `an answer without an end does not take what is typed later`() {
+  @Test func `an unterminated terminal reply does not swallow later input`() {
     #expect(inputs(Array("\u{1B}]11;rgb:".utf8), Array("q".utf8)) == [.key(.character("q"))])
     let endless = [UInt8](repeating: UInt8(ascii: "1"), count: 100_000)
     for start in ["\u{1B}]", "\u{1B}["] {
@@ -134,7 +135,7 @@ import Testing
     }
   }
 
-  @Test func `of a burst of a thousand events of the mouse none is lost and none overtakes`() {
+  @Test func `a burst of a thousand mouse events is decoded completely and in order`() {
     let places = (1...1_000).map { Position(x: $0 % 300, y: $0 / 7) }
     let reports = places.map { "\u{1B}[<\([0, 1, 2, 64, 65][$0.x % 5]);\($0.x + 1);\($0.y + 1)M" }
     var decoder = InputDecoder()
@@ -145,7 +146,7 @@ import Testing
     #expect(decoder.take() == places.map { .mouse(Mouse(buttons[$0.x % 5], at: $0)) })
   }
 
-  @Test func `a paste is text, whatever is in it and however it is cut`() {
+  @Test func `a bracketed paste decodes as text, wherever it is split`() {
     let bytes = Array("\u{1B}[200~quit\r节 \u{1B}[A1\u{1B}[201~q".utf8)
     for cut in 0...bytes.count {
       var decoder = InputDecoder()
@@ -153,7 +154,7 @@ import Testing
       decoder.take(bytes[cut...])
       #expect(decoder.take() == [.paste("quit\n节 1"), .key(.character("q"))])
     }
-    // A line that falters is given the same time wherever it does, also within the mark of the end.
+    // The same timeout applies wherever a paste stalls, even inside its end marker.
     for cut in 6..<(bytes.count - 1) {
       var decoder = InputDecoder()
       decoder.take(bytes[..<cut])

@@ -2,7 +2,7 @@ import Testing
 import TmuxSupport
 
 extension RealTerminal {
-  @Suite struct `Inputs` {
+  @Suite struct `Keyboard and mouse input in a real terminal` {
     @Test(arguments: [
       ("a", "key a"), ("é", "key é"), ("Up", "key up"), ("Down", "key down"),
       ("Left", "key left"), ("Right", "key right"), ("Home", "key home"), ("End", "key end"),
@@ -12,7 +12,7 @@ extension RealTerminal {
       ("Enter", "key enter"), ("Escape", "key escape"), ("C-l", #"key control("l")"#),
       ("C-a", #"key control("a")"#), (".", "key ."),
     ])
-    func `a key arrives as what is printed on it`(key: String, input: String) async throws {
+    func `each key press is decoded as the corresponding key`(key: String, input: String) async throws {
       let terminal = try await Probe.started()
 
       try terminal.press(key)
@@ -31,7 +31,7 @@ extension RealTerminal {
     }
 
     @Test(arguments: ["\u{1B}x", "\u{1B}[99~", "\u{1B}[1;5A", "\u{1B}[I", "\u{1B}[27;5;113~"])
-    func `a key that means nothing here is not taken for Escape and letters`(
+    func `an unsupported escape sequence is not decoded as Esc plus letters`(
       bytes: String
     ) async throws {
       let terminal = try await Probe.started()
@@ -43,7 +43,7 @@ extension RealTerminal {
       #expect(screen.hasSuffix("┘\nkey z\n"))
     }
 
-    @Test func `Escape twice is two Escapes`() async throws {
+    @Test func `two consecutive Esc bytes are decoded as two Esc presses`() async throws {
       let terminal = try await Probe.started()
 
       try terminal.send("\u{1B}\u{1B}")
@@ -70,7 +70,7 @@ extension RealTerminal {
       ),
       ("64;10;10M", "wheelUp press at 9,9"), ("65;300;10M", "wheelDown press at 299,9"),
     ])
-    func `the mouse says where`(report: String, input: String) async throws {
+    func `a mouse report is decoded with its button, action and position`(report: String, input: String) async throws {
       let terminal = try await Probe.started()
 
       try terminal.send("\u{1B}[<\(report)")
@@ -78,7 +78,7 @@ extension RealTerminal {
       try await terminal.shows("mouse \(input)")
     }
 
-    @Test func `the mouse is understood in tmux's own terminals, which report it otherwise`()
+    @Test func `the legacy mouse encoding is decoded under TERM=screen-256color`()
       async throws
     {
       let terminal = try await Probe.started(environment: "TERM=screen-256color")
@@ -88,7 +88,7 @@ extension RealTerminal {
       try await terminal.shows("mouse left press at 4,5")
     }
 
-    @Test func `the mouse can be given to the user and taken back`() async throws {
+    @Test func `mouse reporting can be turned off and on again`() async throws {
       let terminal = try await Probe.started()
       func mouse() throws -> String { try terminal.value("#{mouse_any_flag}") }
       #expect(try mouse() == "1")
@@ -102,7 +102,7 @@ extension RealTerminal {
       try await terminal.eventually("the mouse is taken", mouse) { $0 == "1" }
     }
 
-    @Test func `time passes as a tick`() async throws {
+    @Test func `a wait that times out returns a tick`() async throws {
       let terminal = try await Probe.started()
 
       try terminal.press("t")
@@ -110,7 +110,7 @@ extension RealTerminal {
       try await terminal.shows("waited [Cells.Input.tick]")
     }
 
-    @Test func `input and output may be pipes`() async throws {
+    @Test func `the console works when standard input and output are pipes`() async throws {
       let terminal = try Tmux()
       try terminal.run("clear; echo scenario | '\(Probe.path)' | cat")
       try await terminal.shows("probe 80x24")

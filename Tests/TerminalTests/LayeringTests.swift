@@ -22,7 +22,7 @@ import TmuxSupport
     return identifiers(in: line.prefix { !"([=;".contains($0) }).last
   }
 
-  @Test func `a C file uses only the files below it`() throws {
+  @Test func `each C file uses only definitions from its own or lower layers`() throws {
     let mark = "// MARK: "
     let layers = try lines(of: "internal.h").filter { $0.hasPrefix(mark) }
       .map { String($0.dropFirst(mark.count)) }

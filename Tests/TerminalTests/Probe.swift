@@ -1,10 +1,10 @@
 import TmuxSupport
 
-/// The program that the tests run in a terminal, and how to start it there.
+/// Launches `TerminalProbe`, the helper program that these tests run in a terminal.
 enum Probe {
   static let path = builtProgram("TerminalProbe")
 
-  /// A terminal in which the probe has drawn its first picture.
+  /// Starts the probe program in a new terminal and waits for its first frame.
   static func started(
     columns: Int = 80, rows: Int = 24, environment: String = "", options: String = ""
   ) async throws -> Tmux {
@@ -21,9 +21,9 @@ extension Tmux {
     try run("clear; \(before) '\(Probe.path)' \(options)")
   }
 
-  /// Waits until the shell has the terminal again, and asks it how the probe has ended.
+  /// Waits until the probe program has exited, and checks its exit status.
   func leftWith(_ status: Int) async throws { try await left("TerminalProbe", with: status) }
 
-  /// The probe's process.
+  /// Returns the probe program's process ID, or nil if it is not running.
   func probeID() throws -> Int32? { try processID(of: "TerminalProbe") }
 }

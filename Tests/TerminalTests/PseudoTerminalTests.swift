@@ -6,13 +6,15 @@
   @testable import pbftscope
 
   extension RealTerminal {
-    /// What tmux would not do: bytes that are no letters, sizes that no screen has, a line that takes nothing.
-    @Suite struct `The line` {
-      /// Those that the probe, or the line itself, takes for an order to end or to wait.
+    /// Tests cases that tmux cannot produce: invalid bytes, extreme window sizes and a terminal
+    /// that reads no output.
+    @Suite struct `A raw pseudo-terminal` {
+      /// The bytes that the probe program or the terminal driver treats as commands, such as quit
+      /// or suspend.
       private static let orders = Set([3, 26, 28] + Array("qmMtAEFHOSTWX".utf8))
 
       @Test(arguments: ["C.UTF-8", "C"])
-      func `every byte may come, alone or behind the first half of a letter`(
+      func `input recovers after any byte, alone or following a partial UTF-8 character`(
         locale: String
       ) throws {
         let probe = try HeadlessProbe(locale: locale)
@@ -29,18 +31,18 @@
       }
 
       @Test(.enabled(if: access("/usr/share/i18n/charmaps/ISO-8859-1.gz", R_OK) == 0))
-      func `a letter of Latin-1 is that letter where the locale says so`() throws {
+      func `a Latin-1 byte is decoded as its character in a Latin-1 locale`() throws {
         let folder = FileManager.default.temporaryDirectory.path + "/\(UUID().uuidString)"
         try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
         defer { try? FileManager.default.removeItem(atPath: folder) }
-        // It warns of what this locale leaves out, and says so by its exit code.
+        // `localedef` exits with a non-zero status to warn that this locale is incomplete.
         try Tmux.shell("localedef -i POSIX -f ISO-8859-1 '\(folder)/latin1' 2> /dev/null || true")
         let probe = try HeadlessProbe(locale: "latin1", ["LOCPATH": folder])
         probe.terminal.send([0xE9])
         try probe.records("key é", for: "the byte E9")
       }
 
-      @Test func `of any size, the picture is drawn`() throws {
+      @Test func `the program survives window sizes from 0 to 65,535`() throws {
         let probe = try HeadlessProbe()
         let sides: [UInt16] = [
           0, 1, 2, 7, 24, 63, 80, 120, 200, 255, 256, 300, 500, 999, 1_000, 1_001, 5_000, 32_767,
@@ -56,9 +58,9 @@
       }
 
       @Test(arguments: [SIGTERM, SIGINT, SIGUSR1])
-      func `a terminal that takes nothing does not keep it from ending`(signal: Int32) throws {
+      func `a signal ends the program even if the terminal reads no output`(signal: Int32) throws {
         let probe = try HeadlessProbe()
-        // Each changes the picture; nobody takes what is sent for it.
+        // Each key redraws the screen, and the test never reads that output.
         for turn in 0..<2_000 { probe.terminal.type(turn % 2 == 0 ? "\u{C}" : "a") }
 
         kill(probe.terminal.process, signal)
@@ -91,7 +93,7 @@
       _ = ioctl(terminal.master, UInt(TIOCSWINSZ), &size)
     }
 
-    /// Waits until the last that the probe has understood since is this.
+    /// Waits until the probe's input log has grown and ends with `line`.
     func records(_ line: String, for what: String) throws {
       let deadline = ContinuousClock.now + Tmux.patience
       while ContinuousClock.now < deadline {
@@ -107,7 +109,7 @@
   }
 
   extension PseudoTerminal {
-    /// The signal that has ended the program; nil if it goes on.
+    /// Returns the signal that ended the program, or nil if it is still running after `time`.
     fileprivate func ended(within time: Duration) -> Int32? {
       let deadline = ContinuousClock.now + time
       while ContinuousClock.now < deadline {

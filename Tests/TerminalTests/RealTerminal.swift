@@ -1,7 +1,7 @@
 import Testing
 import TmuxSupport
 
-/// What can only be seen in a real terminal.
+/// Tests that need a real terminal.
 ///
-/// Each test has a tmux of its own, and they run one at a time.
+/// Each test has its own tmux, and the tests run one at a time.
 @Suite(.serialized, .enabled(if: Tmux.isInstalled)) struct RealTerminal {}

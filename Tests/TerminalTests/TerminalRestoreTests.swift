@@ -2,8 +2,9 @@ import Testing
 import TmuxSupport
 
 extension RealTerminal {
-  @Suite struct `Leaving` {
-    /// A way to leave: what is pressed, the status the shell sees, and what is to be read afterwards.
+  @Suite struct `Restoring the terminal on exit` {
+    /// A test case: the key that ends the program, the expected exit status, and the message
+    /// expected on screen.
     struct Way: CustomTestStringConvertible, Sendable {
       let keys: String
       let status: Int
@@ -22,7 +23,7 @@ extension RealTerminal {
       Way(keys: "O", status: 139),
       Way(keys: "A", status: 134),
     ])
-    func `by key, the terminal is as it was`(way: Way) async throws {
+    func `the terminal is restored after a key makes the program exit or crash`(way: Way) async throws {
       try await leave(status: way.status, message: way.message) { terminal in
         try terminal.press(way.keys)
       }
@@ -38,7 +39,7 @@ extension RealTerminal {
       ("SYS", 159, "saved on signal"),
       ("SEGV", 139, ""), ("BUS", 135, ""), ("ABRT", 134, ""), ("FPE", 136, ""), ("ILL", 132, ""),
     ])
-    func `by signal, the terminal is as it was`(
+    func `the terminal is restored after a signal ends the program`(
       signal: String, status: Int, message: String
     ) async throws {
       try await leave(status: status, message: message) { terminal in
@@ -48,7 +49,7 @@ extension RealTerminal {
     }
 
     @Test(arguments: [("SEGV", 139), ("ABRT", 134)])
-    func `by signal, although somebody writes backtraces`(
+    func `the terminal is restored after a crash signal with Swift backtraces enabled`(
       signal: String, status: Int
     ) async throws {
       let before = "SWIFT_BACKTRACE=enable=yes,interactive=no"
@@ -58,7 +59,7 @@ extension RealTerminal {
       }
     }
 
-    /// How a trap ends a process: by SIGILL on Intel, by SIGTRAP on ARM.
+    /// The exit status after a Swift trap, which raises SIGILL on Intel and SIGTRAP on ARM.
     #if arch(x86_64)
       static let crash = 132
     #else
@@ -87,7 +88,7 @@ extension RealTerminal {
       }
     }
 
-    @Test func `Ctrl-Z lends the terminal to the shell, and fg takes it back`() async throws {
+    @Test func `pressing Ctrl-Z restores the terminal, and fg resumes the program`() async throws {
       let terminal = try Tmux()
       try await terminal.shows("$")
       let modes = try terminal.modes()
@@ -109,15 +110,16 @@ extension RealTerminal {
       try await terminal.eventually("the shell has it", terminal.modes) { $0 == modes }
     }
 
-    /// All that can be caught and end a program that knows nothing of them, and a few crashes.
+    /// The catchable signals that terminate a process by default, and two crash signals.
     static let ends = [
       "HUP", "INT", "QUIT", "USR1", "USR2", "PIPE", "ALRM", "TERM", "XCPU", "XFSZ", "VTALRM",
       "PROF", "SYS", "SEGV", "ABRT",
     ]
 
-    /// Stopped by Ctrl-Z, which gives the terminal back; or from outside, which does not.
+    /// The program is suspended either by Ctrl-Z, which restores the terminal first, or by SIGSTOP,
+    /// which cannot.
     @Test(arguments: ends, ["C-z", "STOP"])
-    func `told to end in the background, it ends, and the shell has its terminal`(
+    func `a signal ends a background program and leaves the terminal restored`(
       signal: String, stop: String
     ) async throws {
       let terminal = try Tmux()
@@ -138,7 +140,7 @@ extension RealTerminal {
       try terminal.run("bg")
       try Tmux.shell("kill -\(signal) \(process); kill -CONT \(process)")
 
-      // The shell takes note of it at its next prompt.
+      // The shell reaps the process at its next prompt.
       try await terminal.eventually(
         "it has ended",
         {
@@ -152,7 +154,7 @@ extension RealTerminal {
       }
     }
 
-    @Test func `continued in the background, it waits for the terminal`() async throws {
+    @Test func `a program resumed in the background waits until it is in the foreground`() async throws {
       let terminal = try Tmux()
       try await terminal.shows("$")
       let modes = try terminal.modes()
@@ -171,7 +173,7 @@ extension RealTerminal {
     }
 
     @Test(arguments: ["2>&-", "<&- 2>&-", "2>/dev/full"])
-    func `without a place for errors it starts and ends as ever`(descriptors: String) async throws {
+    func `the program runs normally when standard error is closed or full`(descriptors: String) async throws {
       let terminal = try Tmux()
       try terminal.runProbe(descriptors)
       try await terminal.shows("probe 80x24")
@@ -183,7 +185,7 @@ extension RealTerminal {
       try await terminal.leftWith(0)
     }
 
-    @Test func `started with a thousand files open, it hears keys`() async throws {
+    @Test func `key input works when the program inherits over a thousand open files`() async throws {
       let terminal = try Tmux()
       try terminal.run(
         "clear; bash -c 'ulimit -n 2048; for i in {10..1100}; do eval \"exec $i< /dev/null\"; done; "
@@ -193,7 +195,7 @@ extension RealTerminal {
       try await terminal.shows("key a")
     }
 
-    @Test func `what goes to stderr waits until there is a place to read it`() async throws {
+    @Test func `output to standard error is held back until the program exits`() async throws {
       let terminal = try await Probe.started()
 
       try terminal.press("W")
@@ -205,13 +207,14 @@ extension RealTerminal {
       try await terminal.shows("a warning\n$")
     }
 
-    @Test func `a program that answers nobody is ended by insisting`() async throws {
+    @Test func `repeated Ctrl-C ends a hung program and restores the terminal`() async throws {
       let terminal = try Tmux()
-      // The shell goes on after Ctrl-C, and one that comes too late only gets another prompt.
+      // The trap lets the shell continue after Ctrl-C, and an extra Ctrl-C only prints another
+      // prompt.
       try terminal.run(#"trap : INT; clear; '\#(Probe.path)'; echo "left with $?""#)
       try await terminal.shows("probe 80x24")
       try terminal.press("H")
-      // It draws that it has heard, and then nothing more.
+      // The probe shows the H key and then hangs.
       try await terminal.shows("key H")
 
       try await terminal.eventually(
@@ -224,9 +227,10 @@ extension RealTerminal {
       #expect(try terminal.modes().hasPrefix("alternate 0 cursor 1 mouse 0"))
     }
 
-    /// Told by SIGHUP; or not told, and left to notice that nobody is there any more.
+    /// The program either receives SIGHUP or, with SIGHUP ignored, must detect the closed terminal
+    /// itself.
     @Test(arguments: ["", "trap '' HUP;"])
-    func `when the terminal goes, so does the program`(before: String) async throws {
+    func `the program exits when its terminal is closed`(before: String) async throws {
       let terminal = try Tmux()
       try terminal.runProbe(before: before)
       try await terminal.shows("probe 80x24")

@@ -1,6 +1,7 @@
 internal import Foundation
 
-/// Where one of the package's programs was built: beside the tests, whatever the build folder is called.
+/// Returns the path of one of the package's executables, searching upwards from the test binary so
+/// that any build folder works.
 public func builtProgram(_ name: String) -> String {
   for argument in CommandLine.arguments where argument.contains("/") {
     var folder = URL(fileURLWithPath: argument).deletingLastPathComponent()
@@ -13,7 +14,7 @@ public func builtProgram(_ name: String) -> String {
   return checkout.appendingPathComponent(".build/debug/\(name)").path
 }
 
-/// The path of a file of the checkout that the tests were built from.
+/// Returns the absolute form of `path`, which is relative to the repository root.
 public func checkedOut(_ path: String) -> String { checkout.appendingPathComponent(path).path }
 
 private let checkout = URL(fileURLWithPath: #filePath)
@@ -26,18 +27,18 @@ private func isProgram(_ place: URL) -> Bool {
 }
 
 extension Tmux {
-  /// Waits until the shell has the terminal again, and asks it how the program has ended.
+  /// Waits until `program` has exited, and checks its exit status.
   public func left(_ program: String, with status: Int) async throws {
     try await eventually("the shell is back", { try value("#{pane_current_command}") }) {
       $0 != program
     }
-    // What is typed before there is a prompt stands in front of it.
+    // Wait for the prompt, because text typed earlier would be echoed in front of it.
     try await eventually("the shell has a prompt", screen) { $0.hasSuffix("$\n") }
     try run(#"echo "left with $?""#)
     try await shows("left with \(status)\n")
   }
 
-  /// The process of a program that the shell has started.
+  /// Returns the process ID of a program started by the shell, or nil if it is not running.
   public func processID(of program: String) throws -> Int32? {
     let shell = try value("#{pane_pid}")
     return try Int32(Self.shell("pgrep -P \(shell) -x \(program) || true"))

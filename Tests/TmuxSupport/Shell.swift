@@ -1,9 +1,9 @@
 import Foundation
 
-/// Has the system's shell execute a command line; the output is both streams.
+/// Runs a shell command and returns its exit status and its combined standard output and error.
 ///
-/// Not Foundation's `Process`: on Linux it takes a program for running as long as what that program started runs, and
-/// starting tmux starts a server.
+/// This avoids Foundation's `Process`, which on Linux treats a program as running while its
+/// children run. Starting tmux leaves a server running.
 public func runShell(_ line: String) throws -> (status: Int32, output: String) {
   guard let pipe = open(line) else { throw POSIXError(.EAGAIN) }
   var output: [UInt8] = []
@@ -17,8 +17,10 @@ public func runShell(_ line: String) throws -> (status: Int32, output: String) {
   return ((status >> 8) & 0xff, String(decoding: output, as: UTF8.self))
 }
 
-/// Tests run on threads that take no signals, and what they start inherits that: a shell that never hears of the end of
-/// its children waits for them for ever.
+/// Starts a shell command with all signals unblocked, and returns a pipe for its output.
+///
+/// Test threads block signals, and child processes inherit that mask. A shell with SIGCHLD blocked
+/// would wait forever for its children.
 private func open(_ line: String) -> UnsafeMutablePointer<FILE>? {
   ignoreNothing()
   var (none, before) = (sigset_t(), sigset_t())
@@ -28,10 +30,10 @@ private func open(_ line: String) -> UnsafeMutablePointer<FILE>? {
   return popen("{ \(line)\n} 2>&1 < /dev/null", "r")
 }
 
-/// Puts a handler that does nothing in the place of each signal that is ignored here, as after `nohup`.
+/// Installs an empty handler for each signal that this process ignores, as it does under `nohup`.
 ///
-/// What is ignored would be ignored by whatever is started here too, and a test that sends it would wait for ever; what
-/// is caught is not handed on.
+/// Child processes inherit ignored signals but not handlers. A test that sent an ignored signal to
+/// a child would wait forever.
 private func ignoreNothing() {
   for number in 1..<(32 as Int32) {
     var action = sigaction()

@@ -1,11 +1,13 @@
 internal import Foundation
 
-/// A terminal of a given size, with a shell in it, that a test can type into and look at.
+/// A real terminal, provided by tmux and running a shell, that a test can type into and read.
 ///
-/// It is real: tmux answers to the same control sequences as any other. Nothing here waits for a length
-/// of time in the hope that it is enough; everything waits for what is to be seen.
+/// It handles the same control sequences as other terminals. Its waits poll for an expected state
+/// instead of sleeping for a fixed time.
 public final class Tmux: Sendable {
-  /// Long enough for a busy machine; a test that passes never waits as long.
+  /// The time limit for a wait, long enough for a busy machine.
+  ///
+  /// A passing test never reaches it.
   public static let patience = Duration.seconds(20)
 
   public static let isInstalled = (try? shell("command -v tmux")) != nil
@@ -13,17 +15,19 @@ public final class Tmux: Sendable {
   private let socket = FileManager.default.temporaryDirectory
     .appendingPathComponent("pbftscope-\(UUID().uuidString.prefix(8))").path
 
-  /// Where programs in it keep what should outlive them: a folder of its own, gone with the terminal.
+  /// This terminal's `XDG_STATE_HOME`, a private folder that is deleted with the terminal.
   public var stateHome: String { socket + "-state" }
 
-  /// Where somebody's settings would be: in none of the tests, unless one puts them there.
+  /// This terminal's `XDG_CONFIG_HOME`, which holds no settings unless a test writes them.
   public var configHome: String { socket + "-config" }
 
-  /// Starts a shell; `environment` is what `env` is told besides.
+  /// Starts a shell.
+  ///
+  /// `environment` holds extra arguments for `env`, such as `TERM=vt100`.
   public init(columns: Int = 80, rows: Int = 24, environment: String = "") throws {
     let shell =
       "env -u LC_ALL -u LC_CTYPE -u NO_COLOR -u COLORFGBG -u SWIFT_BACKTRACE LANG=C.UTF-8 TERM=xterm-256color PS1='$ ' XDG_STATE_HOME=\(stateHome.quoted) XDG_CONFIG_HOME=\(configHome.quoted) env \(environment) sh"
-    // Else tmux waits to see whether an Escape is the beginning of something.
+    // Without `escape-time 0`, tmux delays each Esc to see whether it starts an escape sequence.
     try Self.shell(
       """
       tmux -u -S \(socket.quoted) -f /dev/null set -g escape-time 0 \\; \
@@ -38,15 +42,15 @@ public final class Tmux: Sendable {
     }
   }
 
-  // MARK: Doing
+  // MARK: Sending input
 
-  /// Types text, as it is.
+  /// Types `text` literally, without interpreting key names.
   public func type(_ text: String) throws { try tmux("send-keys", "-l", text) }
 
   /// Presses keys by tmux's names for them, all in one burst.
   public func press(_ keys: String...) throws { try tmux(["send-keys"] + keys) }
 
-  /// Sends bytes to the program as if the terminal had.
+  /// Sends raw bytes to the program as terminal input.
   public func send(_ bytes: String) throws {
     try tmux(["send-keys", "-H"] + bytes.utf8.map { String($0, radix: 16) })
   }
@@ -63,30 +67,31 @@ public final class Tmux: Sendable {
 
   public func paste(_ text: String) throws {
     try tmux("set-buffer", text)
-    // With the marks of a paste, if the program has asked for them.
+    // The `-p` flag adds bracketed-paste markers if the program has enabled them.
     try tmux("paste-buffer", "-p")
   }
 
-  /// Ends what runs in it, and starts the shell again as it was.
+  /// Kills the running program and starts a fresh shell.
   public func restart() throws { try tmux("respawn-pane", "-k") }
 
   public func close() throws { try tmux("kill-server") }
 
-  // MARK: Seeing
+  // MARK: Reading the terminal
 
-  /// What is on the screen, each row without its trailing blanks, up to the last row that has something.
+  /// Returns the text on the screen, without trailing spaces or trailing empty rows.
   public func screen() throws -> String { try tmux("capture-pane", "-p") + "\n" }
 
-  /// What is on the screen, with the control sequences for its looks.
+  /// Returns the text on the screen, including escape sequences for colours and attributes.
   public func colouredScreen() throws -> String { try tmux("capture-pane", "-p", "-e") }
 
-  /// Has every byte that programs send to the terminal written to a file as well.
+  /// Starts copying all terminal output to the file at `path`.
   public func record(to path: String) throws { try tmux("pipe-pane", "cat > \(path.quoted)") }
 
-  /// One of tmux's variables.
+  /// Returns the expansion of a tmux format string, such as `#{pane_pid}`.
   public func value(_ format: String) throws -> String { try tmux("display-message", "-p", format) }
 
-  /// What a program may have left behind: the alternate screen, no cursor, the mouse, the keypad.
+  /// Returns the modes that a program must restore (alternate screen, cursor, mouse and keypad) and
+  /// the name of the running command.
   public func modes() throws -> String {
     try value(
       """
@@ -95,19 +100,19 @@ public final class Tmux: Sendable {
       """)
   }
 
-  /// How the line discipline is set up.
+  /// Returns the terminal's `stty` settings, without the window size.
   public func lineModes() throws -> String {
     try Self.shell("stty -a < \(value("#{pane_tty}"))").replacing(
       #/[0-9]+ (rows|columns);/#, with: "")
   }
 
-  /// Waits until there is a text on the screen, and returns all of it.
+  /// Waits until `text` appears, and returns the whole screen.
   @discardableResult
   public func shows(_ text: String) async throws -> String {
     try await eventually("the screen shows “\(text)”", { try self.screen() }) { $0.contains(text) }
   }
 
-  /// Waits until a value is as it should be, and returns it.
+  /// Polls `value` until it satisfies `isExpected`, and returns it.
   @discardableResult
   public func eventually<Value>(
     _ what: String, _ value: () throws -> Value, until isRight: (Value) -> Bool
@@ -133,7 +138,7 @@ public final class Tmux: Sendable {
     }
   }
 
-  // MARK: Means
+  // MARK: Running commands
 
   @discardableResult
   private func tmux(_ arguments: String...) throws -> String { try tmux(arguments) }
@@ -144,7 +149,7 @@ public final class Tmux: Sendable {
       "exec tmux -u -S \(socket.quoted) \(arguments.map(\.quoted).joined(separator: " "))")
   }
 
-  /// Has the system's shell execute a command that must succeed, and returns what it wrote.
+  /// Runs a shell command and returns its output, or throws if the command fails.
   @discardableResult
   public static func shell(_ command: String) throws -> String {
     let result = try runShell(command)
@@ -157,7 +162,7 @@ public final class Tmux: Sendable {
 }
 
 extension String {
-  /// One word of a shell's command line.
+  /// The string quoted as a single shell word.
   fileprivate var quoted: String { "'" + replacing("'", with: #"'\''"#) + "'" }
 
   fileprivate func trimmingSuffix(while isUnwanted: (Character) -> Bool) -> String {

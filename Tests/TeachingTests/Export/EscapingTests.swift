@@ -8,19 +8,23 @@ import Testing
   import FoundationXML
 #endif
 
-/// Each property reads the escaped text back by the rules of its format.
+/// Each property test unescapes the text by the rules of its format and compares it with the
+/// original.
 @Suite struct `Escaping for output formats` {
-  /// Markup, and scalars that join it into one character: joiners, marks and a prepended sign.
+  /// Markup characters, and scalars that can merge with them into one `Character`: joiners,
+  /// combining marks and a prepended sign.
   private static let printable = Array(
     "&<>\"'\\#~={}:%[]*_`|$-+1.) an\t\n\u{200d}\u{301}\u{fe0f}\u{20e3}\u{600}é你😀".unicodeScalars)
 
-  /// Scalars that some format forbids, with their spelling.
+  /// Control scalars that some format forbids, with the visible text that replaces each.
   private static let controls: [Unicode.Scalar: String] = [
     "\0": #"\u{0000}"#, "\r": #"\u{000D}"#, "\u{1b}": #"\u{001B}"#, "\u{85}": #"\u{0085}"#,
     "\u{2028}": #"\u{2028}"#, "\u{202e}": #"\u{202E}"#,
   ]
 
-  /// Checks a property of seeded awkward strings, given also with their controls spelt out.
+  /// Checks `property` on seeded random strings.
+  ///
+  /// It receives each string both raw and with its control scalars replaced by visible escapes.
   private func check(_ property: (_ text: String, _ spelt: String) throws -> Bool) rethrows {
     let alphabet = Self.printable + Self.controls.keys.sorted()
     for seed in Seeds.part(0, of: 1, outOf: 300) {
@@ -33,7 +37,7 @@ import Testing
     }
   }
 
-  /// Removes backslash escapes; nil if one of the special scalars has none.
+  /// Removes backslash escapes, or returns nil if a scalar in `special` is unescaped.
   private func unescaped(_ text: String, special: String, n: Unicode.Scalar = "n") -> [UInt8]? {
     var (rest, result) = (text.unicodeScalars[...], "")
     while let scalar = rest.popFirst() {
@@ -53,7 +57,7 @@ import Testing
     text.replacingOccurrences(of: old, with: new, options: .literal)
   }
 
-  @Test func `XML keeps any text, in elements and in attributes`() throws {
+  @Test func `escaped text round-trips through XML elements and attributes`() throws {
     try check { text, spelt in
       let escaped = "x\(text)\u{ffff}".escapedForXML
       let root = try XMLDocument(data: Data("<a b=\"\(escaped)\">\(escaped)</a>".utf8))
@@ -64,7 +68,7 @@ import Testing
     }
   }
 
-  @Test func `JSON keeps any text, for Foundation's reader and for ours`() throws {
+  @Test func `escaped text round-trips through both JSONDecoder and the built-in JSON parser`() throws {
     try check { text, _ in
       let json = JSON.array([.string(text)]).text
       return try JSONDecoder().decode([String].self, from: Data(json.utf8))[0].utf8
@@ -74,20 +78,20 @@ import Testing
     }
   }
 
-  @Test func `a TAP description has no directive and no line break`() {
+  @Test func `text escaped for TAP contains no directive and no line break`() {
     check { text, spelt in
       unescaped(text.escapedForTAP, special: "#\n")
         == Array(replace("\n", with: #"\n"#, in: spelt).utf8)
     }
   }
 
-  @Test func `GIFT text is plain, and has no syntax`() {
+  @Test func `text escaped for Moodle's GIFT format contains no unescaped syntax`() {
     check { text, spelt in
       unescaped(text.escapedForGIFT, special: "~=#{}:\n", n: "\n") == Array("[plain]\(spelt)".utf8)
     }
   }
 
-  @Test func `Markdown text has no inline markup`() {
+  @Test func `text escaped for Markdown contains no inline markup`() {
     check { text, spelt in
       let escaped = replace("<br>", with: "\n", in: "x\(text)".escapedForMarkdown)
       return unescaped(escaped, special: "`*_[]<>#|&~$") == Array("x\(spelt)".utf8)
@@ -99,7 +103,7 @@ import Testing
     ("12. a", #"12\. a"#), ("1)", #"1\)"#), ("    a", "&#32;   a"), ("\ta", "&#9;a"),
     ("a\n# b", ##"a<br>\# b"##), ("4.2, n - f = 3. Yes", "4.2, n - f = 3. Yes"), ("12", "12"),
   ])
-  func `Markdown text starts no block`(text: String, escaped: String) {
+  func `text escaped for Markdown cannot start a list, heading or code block`(text: String, escaped: String) {
     #expect(text.escapedForMarkdown == escaped)
   }
 

@@ -16,7 +16,7 @@ import Testing
     ("-1.5", "-15e-1"), ("0.05", "5e-2"), ("1e30", "1000000000000000000000000000000"),
     (#"{"a":2}"#, #"{"a":1,"a":2}"#), ("\"\t\"", #""\t""#),
   ])
-  func `notation makes no difference`(one: String, other: String) throws {
+  func `different JSON spellings of the same value compare equal`(one: String, other: String) throws {
     #expect(try read(one) == read(other))
   }
 
@@ -26,7 +26,7 @@ import Testing
     (#"{"a":null}"#, "{}"), (#""a b""#, #""ab""#), (#""\u00e9""#, #""e\u0301""#),
     (#"{"\u00e9":1,"e\u0301":1}"#, #"{"e\u0301":1}"#),
   ])
-  func `values do`(one: String, other: String) throws {
+  func `different JSON values compare unequal`(one: String, other: String) throws {
     #expect(try read(one) != read(other))
   }
 
@@ -42,11 +42,11 @@ import Testing
     (#""\x""#, "unknown escape sequence at byte 3"), (#""\ud83d""#, "unpaired surrogate at byte 2"),
     (#""\u12""#, "expected a hexadecimal digit at byte 6"),
   ])
-  func `an error says what is wrong, and where`(text: String, message: String) {
+  func `a JSON error names the problem and its byte position`(text: String, message: String) {
     #expect { try read(text) } throws: { "\($0)" == message }
   }
 
-  @Test func `nesting is limited`() throws {
+  @Test func `the JSON parser limits nesting to 64 levels`() throws {
     let deepest = String(repeating: "[", count: 64) + String(repeating: "]", count: 64)
     #expect(try read(deepest).text == deepest)
     for opening in ["[", #"{"a":"#] {
@@ -57,7 +57,7 @@ import Testing
     }
   }
 
-  @Test func `the number of values is limited`() throws {
+  @Test func `the JSON parser enforces its limit on the number of values`() throws {
     let bytes = Array(#"[1,{"a":2}]"#.utf8)
     #expect(try JSON(parsing: bytes, valueLimit: 4) == JSON(parsing: bytes))
     #expect { try JSON(parsing: bytes, valueLimit: 3) } throws: {
@@ -72,7 +72,7 @@ import Testing
     }
   }
 
-  @Test func `a damaged line is refused, or equals what is written for it`() throws {
+  @Test func `randomly damaged JSON is either rejected or survives a round trip`() throws {
     let line = Array(#"{"step":12,"a":[-1.50e+3,true,null,{"b":"\u00e9\ud83d\ude00\n你"}]}"#.utf8)
     var accepted = 0
     for seed in Seeds.part(0, of: 1, outOf: 1_000) {

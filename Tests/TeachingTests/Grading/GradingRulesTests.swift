@@ -4,7 +4,7 @@ import Teaching
 import Testing
 
 extension Exercise {
-  /// Exercise 02 in short; its solution is `heal`.
+  /// A short version of exercise 02, whose solution is the `heal` command.
   static let partition = """
     title "Two and two"
     world n=4 seed=1
@@ -25,7 +25,7 @@ extension Exercise {
   func grade(_ text: String) -> Grade { grade(Submission("x", parsing: text, in: history.world)) }
 }
 
-@Suite struct `The rules of a task` {
+@Suite struct `Restrictions and goals of an exercise` {
   private static let start = "request alice append x a\ntask \"t\"\ngoal 2 R1 prepared 1\n"
 
   @Test(
@@ -41,7 +41,7 @@ extension Exercise {
       ("allow heal", "kill R3", "`crash R3`: crash is not allowed here"),
       ("limit 0 faults", "crash primary", "`crash R0`: 1 replica is faulty"),
     ] as [(String, String, String?)])
-  func `apply to the command inside any wrapper or alias`(
+  func `exercise restrictions apply to a command inside any wrapper or alias`(
     rule: String, line: String, problem: String?
   ) throws {
     let grade = try Exercise(Self.start + rule).grade(line)
@@ -49,7 +49,7 @@ extension Exercise {
     #expect(problem.map { grade.problem?.text.contains($0) == true } ?? (grade.problem == nil))
   }
 
-  @Test func `count a faulty spare once it joins`() throws {
+  @Test func `a faulty spare replica counts towards the fault limit once it joins`() throws {
     let exercise = try Exercise(
       "world n=4 spare=1\ntask \"t\"\ngoal time 5s and R0 view 1.0\nlimit 0 faults")
     let join = "request admin members 0: +R4\nrun 6s"
@@ -64,14 +64,14 @@ extension Exercise {
     ("within-watermarks", "forge R0>R1 PRE-PREPARE v0 n250 null", false),
     ("join", "forge R0>R1 PRE-PREPARE v0 n1000000000 null", false),
   ])
-  func `refuse a gap that no view change could fill`(rule: String, line: String, isRefused: Bool)
+  func `a submission cannot create a sequence-number gap too large to simulate`(rule: String, line: String, isRefused: Bool)
     throws
   {
     let grade = try Exercise("world without=\(rule)\n" + Self.start).grade(line)
     #expect((grade.problem?.text.contains("too high to simulate") == true) == isRefused)
   }
 
-  @Test func `read primary when its line is reached`() throws {
+  @Test func `the word "primary" in a submission means the primary when that line runs`() throws {
     let exercise = try Exercise("task \"t\"\ngoal R1 crashed\nkeep not R0 crashed")
     let lines = "fire R1 view-change\nfire R2 view-change\nrun 1s\ncrash primary"
     #expect(exercise.grade(lines).points == 2)
@@ -81,7 +81,7 @@ extension Exercise {
     ("delay R0>R3 1s", 4), ("delay R0>R3 1s\nrun 5s", 4),
     ("delay R0>R3 1s\nrun 5s\nrule quorum off", 4), ("delay *>R1 2s\nrun 5s", 3),
   ])
-  func `end a keep when the goals are reached`(lines: String, points: Int) throws {
+  func `a "keep" condition needs to hold only until the goals are reached`(lines: String, points: Int) throws {
     let exercise = try Exercise(
       """
       request alice "append x a"
@@ -97,7 +97,7 @@ extension Exercise {
     ("goal time 30s\nkeep not violated", [3]), ("goal time 20s and not time 21s", [3]),
     ("goal time 30s\nlimit 10s", []), ("keep not violated", [3]),
   ])
-  func `name the goals that waiting reaches`(goals: String, lines: [Int]) throws {
+  func `an exercise lists the goals that are reached by merely waiting`(goals: String, lines: [Int]) throws {
     let exercise = try Exercise("request alice append x a\ntask \"t\"\n" + goals)
     #expect(exercise.goalsReachedByWaiting.map(\.line) == lines)
   }
@@ -112,13 +112,13 @@ extension Exercise {
   ]
 
   @Test(arguments: files)
-  func `is read however it was saved`(bytes: [UInt8]) throws {
+  func `a submission is read regardless of encoding, line endings or chat markup`(bytes: [UInt8]) throws {
     let exercise = try Exercise(Exercise.partition)
     let grade = exercise.grade(Submission("x", bytes: bytes, in: exercise.history.world))
     #expect(grade.points == 5 && grade.problem == nil, "\(grade)")
   }
 
-  @Test func `cannot overflow a worker's stack`() throws {
+  @Test func `a deeply nested submission cannot overflow a grading thread's stack`() throws {
     let exercise = try Exercise(Exercise.partition)
     let texts = [
       String(repeating: "in pbft ", count: 6_000) + "heal",
@@ -136,7 +136,7 @@ extension Exercise {
     ("\t=1", "\"'\t'=1\""), ("a;=1", "\"a;'=1\""), ("=\u{301}1", "'=\u{301}1"),
     ("a\r\n=1", "a\\u{000D}\\n=1"), ("anna-lena", "anna-lena"),
   ])
-  func `has a name that stays text in CSV`(name: String, field: String) throws {
+  func `a student name cannot become a spreadsheet formula in the CSV report`(name: String, field: String) throws {
     let exercise = try Exercise("task \"t\"\ngoal 2 \"=down\" R1 crashed")
     var grade = exercise.grade("crash R1")
     grade.student = name

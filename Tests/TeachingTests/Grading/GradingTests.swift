@@ -30,7 +30,7 @@ import Testing
       ("heal", 4, nil), ("# a remark\n\nHEAL\n", 4, nil), ("run 10s\nheal", 4, nil),
       ("", 0, nil), ("heal R0<>R2", 0, nil), ("\u{feff}heal\r\n", 4, nil),
       (String(repeating: "step\n", count: 1_001), 0, "line 1001: the submission is too long"),
-      // Whatever would help a cheat is refused where it stands; what was done before it counts.
+      // A line that could be used to cheat is rejected, and the lines before it still earn points.
       ("rule quorum off\nheal", 0, "line 1: `rule quorum off`: rule is not allowed here"),
       (
         "expect alice/1 accepted", 0,
@@ -52,7 +52,7 @@ import Testing
       ),
       ("run 100000s\nrun 100000s\nrun 100000s", 0, "exceeds the limit of 20000 steps"),
     ] as [(String, Int, String?)])
-  func `gives points for what was reached, and says what stopped the rest`(
+  func `grading awards points for goals reached and reports the first invalid line`(
     text: String, points: Int, problem: String?
   ) throws {
     let grade = try grade(text)
@@ -63,13 +63,13 @@ import Testing
     #expect(grade.mostPoints == 4)
   }
 
-  @Test func `says why, and does not tell what would help`() throws {
+  @Test func `feedback explains a missed goal without revealing the solution`() throws {
     let reasons = try grade("").goals[0].reasons
     #expect(reasons.count > 2 && reasons[0].contains("alice/1 is waiting"))
     #expect(!reasons.joined().contains("`heal`"))
   }
 
-  @Test func `is the same however many are graded at once`() throws {
+  @Test func `concurrent grading gives the same results as sequential grading`() throws {
     let exercise = try Self.exercise()
     let texts = (0..<40).map { $0 % 2 == 0 ? "heal" : "crash R\($0 % 4)\nheal" }
     @Sendable func grade(_ place: Int) -> Grade {
@@ -85,7 +85,7 @@ import Testing
       "failed before the task started"
     ),
   ])
-  func `refuses a page that is no exercise`(text: String, problem: String) throws {
+  func `a scenario with no task or a failing setup is rejected as an exercise`(text: String, problem: String) throws {
     #expect { try Exercise(Scenario(parsing: text)) } throws: {
       "\($0)".contains(problem)
     }

@@ -3,7 +3,7 @@ import Teaching
 import Testing
 
 @Suite struct `An exercise with a goal that cannot fail` {
-  @Test func `is not graded, and the error names the setting that it needs`() throws {
+  @Test func `an exercise with an impossible condition is rejected, naming the missing setting`() throws {
     let scenario = try Scenario(
       parsing: "task \"Wait.\"\ngoal time 1s\nkeep not R1 rolled-back 1\n")
     let error = #expect(throws: LanguageError.self) { try Exercise(scenario) }

@@ -34,7 +34,7 @@ import Testing
       (["in pbft rule quorum off", "run 5s"], 0, "rules cannot be changed here"),
       (["goto 0", "request alice append x a", "run 1s"], 0, "the task has not started"),
     ] as [([String], Int, String?)])
-  func `is graded on the branch where it was saved`(typed: [String], points: Int, problem: String?)
+  func `a saved session is graded on the branch where it was saved`(typed: [String], points: Int, problem: String?)
     throws
   {
     let grade = try Exercise(Exercise.partition).grade(session(typed))
@@ -51,26 +51,26 @@ import Testing
     ("limit 1 command", "limit 2 commands", ["crash R0", "heal", "run 9s"]),
     ("n=4", "n=7", ["crash R6", "heal"]),
   ])
-  func `gains nothing from an edited exercise`(old: String, new: String, typed: [String]) throws {
+  func `editing the exercise inside a saved session earns no points`(old: String, new: String, typed: [String]) throws {
     let text = try session(typed, of: Exercise.partition.replacing(old, with: new))
     #expect(try Exercise(Exercise.partition).grade(text).points == 0)
   }
 
-  @Test func `of another exercise is named`() throws {
+  @Test func `a session from another exercise scores zero and names that exercise`() throws {
     let text = try session(["heal"], of: "title \"Other\"\ncut R0>R1\ntask \"u\"\ngoal R0 crashed")
     let grade = try Exercise(Exercise.partition).grade(text)
     #expect(grade.points == 0)
     #expect(grade.problem?.text.contains("a session of another exercise, \"Other\"") == true)
   }
 
-  @Test func `may be long, or cut off in its last line`() throws {
+  @Test func `a very long session with a truncated last line is still graded`() throws {
     let notes = String(repeating: "note \"\(String(repeating: "x", count: 900))\"\n", count: 150)
     let text = try session(["heal"]) + notes + "step 900000000\ncut R0"
     #expect(try Exercise(Exercise.partition).grade(text).points == 5)
   }
 
   @Test(arguments: 2...5 as ClosedRange<UInt64>)
-  func `names the same message under another seed`(seed: UInt64) throws {
+  func `message IDs in a session refer to the same messages under another seed`(seed: UInt64) throws {
     let page = """
       request alice append x a
       hold every COMMIT *>*

@@ -25,9 +25,9 @@ import Testing
     QuizSheet(title: "A <sheet> & \"more\"", items: Self.items, hasKey: hasKey)
   }
 
-  @Test func `in GIFT mark the answer of the engine, and no other`() throws {
+  @Test func `a GIFT export marks exactly the correct answer of each question`() throws {
     let text = sheet().files(.gift)[0].text
-    // The grammar of Moodle: ::title:: question { =right#feedback ~wrong#feedback }.
+    // Moodle's GIFT syntax is `::title:: question { =right#feedback ~wrong#feedback }`.
     let pattern = #/::(?<name>[^\n]*?):: (?<question>[^\n]*) \{\n(?<answers>(?:  [=~][^\n]*\n)+)\}/#
     let questions = text.matches(of: pattern)
     #expect(questions.count == Self.items.count && questions.count > 15)
@@ -41,7 +41,7 @@ import Testing
   }
 
   @Test(arguments: [QuizSheet.Format.moodle, .qti])
-  func `in XML are well formed, and know the key`(format: QuizSheet.Format) throws {
+  func `the Moodle and QTI exports are well-formed XML with the correct answers`(format: QuizSheet.Format) throws {
     let files = sheet().files(format)
     for file in files {
       let document = try XMLDocument(data: Data(file.text.utf8))
@@ -65,7 +65,7 @@ import Testing
     }
   }
 
-  @Test func `in QTI score the right choice, and give feedback on each wrong one`() throws {
+  @Test func `a QTI export scores the correct choice and gives feedback on each wrong one`() throws {
     for (file, item) in zip(sheet().files(.qti).dropFirst(2), Self.items) {
       let document = try XMLDocument(data: Data(file.text.utf8))
       func values(_ path: String) throws -> [String] {
@@ -87,13 +87,13 @@ import Testing
     }
   }
 
-  @Test func `in GIFT keep a title with line breaks in its comment`() {
+  @Test func `a GIFT export keeps a multi-line title inside one comment line`() {
     let text = QuizSheet(title: "a\n\n::b:: c {=d}", items: [], hasKey: false).files(.gift)[0].text
     #expect(text == "// a\\n\\n::b:: c {=d}\n")
   }
 
   @Test(arguments: [QuizSheet.Format.markdown, .html])
-  func `on paper tell the answers at the end, and only if that is wanted`(format: QuizSheet.Format)
+  func `a printable sheet includes the answer key only on request`(format: QuizSheet.Format)
   {
     let (with, without) = (
       sheet().files(format)[0].text, sheet(hasKey: false).files(format)[0].text

@@ -7,8 +7,8 @@ import Simulation
 import Teaching
 import Testing
 
-@Suite struct `The questions that the cluster makes` {
-  /// A random world in the middle of its troubles.
+@Suite struct `Generated quiz questions` {
+  /// Returns a simulation partway through a random run with faults.
   private static func world(_ seed: UInt64) -> World {
     var walk = RandomWalk(seed: seed)
     walk.injectFaults(rounds: Int(seed % 60) + 3)
@@ -16,7 +16,7 @@ import Testing
   }
 
   @Test(arguments: 0..<4)
-  func `are answered as a plain count answers them, in a thousand random worlds`(part: Int) {
+  func `quiz answers match an independent computation in a thousand random states`(part: Int) {
     var asked: [QuizKind: Int] = [:]
     for seed in Seeds.part(part, of: 4, outOf: 1_000) {
       let world = Self.world(seed)
@@ -62,7 +62,7 @@ import Testing
     }
   }
 
-  @Test func `about a message that lets a replica execute have one such message among the choices`()
+  @Test func `a question on which message triggers execution has exactly one correct choice`()
     throws
   {
     var asked = 0
@@ -83,7 +83,7 @@ import Testing
     #expect(asked > 10 || Seeds.chosen != nil, "\(asked)")
   }
 
-  @Test func `stay right with MACs and the optimisations, or are not asked`() {
+  @Test func `with MACs or optimisations, the quiz asks only questions that it answers correctly`() {
     var asked: Set<QuizKind> = []
     for seed in Seeds.part(0, of: 1, outOf: 200) {
       var walk = RandomWalk(seed: seed, mixed: true)
@@ -108,7 +108,7 @@ import Testing
       asked.isSuperset(of: [.phase, .refusal, .window, .joins, .retry]) || Seeds.chosen != nil)
   }
 
-  @Test func `are the same again from the same moment and seed`() {
+  @Test func `the same state and seed produce the same questions`() {
     let world = Self.world(7)
     func texts(_ seed: UInt64) -> [String] {
       var quiz = Quiz(seed: seed)
@@ -118,8 +118,8 @@ import Testing
     #expect(texts(3) != texts(4))
   }
 
-  @Test func `know better than the keys that are published`() throws {
-    /// The answer to a question of a kind about a cluster of a size.
+  @Test func `the quiz treats known errors in published answer keys as wrong choices`() throws {
+    /// Returns the first generated question of `kind` that satisfies `matches`.
     func item(_ kind: QuizKind, where isMeant: (QuizItem) -> Bool) throws -> QuizItem {
       for seed in UInt64(1)...500 {
         var quiz = Quiz(seed: seed, kinds: [kind])
@@ -127,21 +127,21 @@ import Testing
       }
       return try #require(nil as QuizItem?, "\(kind) was never asked so")
     }
-    // "42 PREPAREs for n = 7": the primary sends none.
+    // "42 PREPAREs for n = 7" is wrong, because the primary sends no PREPARE.
     let prepares = try item(.messages) { $0.subject.size == 7 && $0.subject.message == .prepare }
     #expect(prepares.answer == "36" && prepares.question.choices.contains("42"))
     let place = try #require(prepares.question.choices.firstIndex(of: "42"))
     #expect(prepares.solution.remark(on: .choice(place)) == Misconception.primaryPrepares.remark)
-    // "NEW-VIEW from 2f + 1 replicas": from the new primary alone.
+    // "NEW-VIEW comes from 2f + 1 replicas" is wrong, because only the new primary sends it.
     let newView = try item(.newView) { _ in true }
     #expect(newView.answer.hasSuffix("alone"))
     #expect(newView.question.choices.contains("from 2f + 1 replicas"))
-    // "5 stand 2": they stand one.
+    // "Five replicas tolerate two faults" is wrong, because they tolerate only one.
     let five = try item(.tolerance) { $0.subject.size == 5 }
     #expect(five.answer == "1" && five.question.choices.contains("2"))
   }
 
-  @Test func `say why they cannot be asked where a rule is off`() throws {
+  @Test func `the quiz is unavailable while a rule is disabled`() throws {
     let configuration = try Configuration(parsing: "without=committed", base: Configuration())
     #expect(Quiz.obstacle(in: World(configuration)) != nil)
     #expect(Quiz.obstacle(in: World(Configuration())) == nil)

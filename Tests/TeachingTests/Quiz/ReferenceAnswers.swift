@@ -11,7 +11,7 @@ struct ReferenceAnswers {
   let subject: QuizSubject
 
   private var n: Int { world.members.replicas.count }
-  /// The most faults with n >= 3f + 1.
+  /// The largest f that satisfies n >= 3f + 1.
   private var f: Int { (0...n).last { 3 * $0 + 1 <= n } ?? 0 }
   private var own: Replica { world.replicas[subject.replica?.index ?? 0] }
 
@@ -48,14 +48,15 @@ struct ReferenceAnswers {
     }
   }
 
-  /// Sets that share as little as they can: the first ones and the last ones.
+  /// The smallest intersection of two quorums, found by taking the first and the last 2f + 1
+  /// replicas.
   private var overlap: String {
     let size = subject.size ?? 4
     let quorum = 2 * ((size - 1) / 3) + 1
     return "\(Set(0..<quorum).intersection(Set((size - quorum)..<size)).count)"
   }
 
-  /// One after the other leads, from view 0 on.
+  /// Returns the index of the primary of `view`, by rotating through the replicas from view 0.
   private func leader(of view: View?) -> Int {
     var leader = 0
     for _ in 0..<(view?.number ?? 0) { leader = leader + 1 == n ? 0 : leader + 1 }
@@ -81,7 +82,7 @@ struct ReferenceAnswers {
     return votes.commits < 2 * f + 1 ? "prepared" : "committed"
   }
 
-  /// Whether a rule refuses the message that is asked about, whatever others do.
+  /// Returns whether `rule` would reject the question's message, regardless of the other rules.
   func refuses(_ rule: String) -> Bool {
     guard let n = subject.sequence, let sender = subject.others.first else { return false }
     let low = own.stable.sequence
@@ -98,7 +99,8 @@ struct ReferenceAnswers {
     guard let n = subject.sequence, let sender = subject.others.first else { return nil }
     let low = own.stable.sequence
     if n <= low || n.number > low.number + world.settings.logSize { return "within-watermarks" }
-    // In some worlds the primaries follow in an order of their own; the question says who leads.
+    // Use the replica's own primary, because some runs shuffle the order of primaries. The question
+    // names the primary.
     let leads = sender == own.primary
     switch subject.message {
     case .prePrepare: return leads ? "one-pre-prepare" : "from-primary"
@@ -126,10 +128,11 @@ struct ReferenceAnswers {
     let digest: Digest
   }
 
-  /// What a replica can prove above its stable checkpoint: what is prepared in its view, or was in an earlier one.
+  /// Returns the replica's prepared certificates above its stable checkpoint, from its current view
+  /// or an earlier one.
   private func proofs(_ own: Replica) -> [Proof] {
     own.log.slots.filter { $0.sequence > own.stable.sequence }.compactMap { slot in
-      // Prepared needs the requests too, not only their digest (§4.2).
+      // The prepared predicate requires the requests themselves, not only their digest (§4.2).
       if let proposal = slot.prePrepare, slot.batch != nil,
         votes(slot.sequence, at: own).prepares >= 2 * f
       {
@@ -145,7 +148,10 @@ struct ReferenceAnswers {
     numbers.isEmpty ? "nothing" : numbers.map { "seq \($0.number)" }.joined(separator: ", ")
   }
 
-  /// Above the latest checkpoint, up to the highest proof: the proof of the highest view, or null.
+  /// The set O of a NEW-VIEW.
+  ///
+  /// Each sequence number between the latest stable checkpoint and the highest certificate gets the
+  /// request prepared in the highest view, or null.
   private var proposals: String {
     let members = subject.others.map { world.replicas[$0.index] }
     let start = members.map(\.stable.sequence.number).max() ?? 0
@@ -160,7 +166,7 @@ struct ReferenceAnswers {
 
   // MARK: Costs
 
-  /// How many messages of a kind leave while one request is executed by everybody.
+  /// Returns how many messages of a kind are sent until all `n` replicas have executed one request.
   static func cost(of kind: Message.Kind, n: Int) -> Int {
     costs[n]?[kind] ?? 0
   }
