@@ -64,7 +64,7 @@ import Testing
     #expect(
       fields.missing(from: samples[0][0]) == []
         && ofEpoch.missing(from: samples[0][0].epochState) == [])
-    // The hash may ignore these properties: the reporting level is constant in a run, `epochEnd`
+    // The hash may ignore these properties: the reporting options are constant in a run, `epochEnd`
     // follows from the state, and only release 0.1 hashes `lastExecutionView`.
     #expect(
       (fields + ofEpoch).unnoticed(in: samples, by: hash) == [
