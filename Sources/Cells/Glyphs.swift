@@ -94,7 +94,7 @@ package struct Glyphs: Hashable, Sendable {
   package var paused: Unicode.Scalar
   /// Marks the current step, or the position being viewed.
   package var here: Unicode.Scalar
-  /// Marks a notable step other than the current one.
+  /// A bullet that marks an event in the sequence diagram, or a changed setting.
   package var mark: Unicode.Scalar
 
   // MARK: Text and bars

@@ -14,12 +14,13 @@ struct ListViewport {
     first = max(min(offset, count - region.rows), 0)
   }
 
-  /// Scrolls an item as near to the middle as the ends of the list allow.
+  /// Creates a viewport that centres the item at `index`, as far as the ends of the list allow.
   init(_ region: Region, count: Int, centring index: Int) {
     self.init(region, count: count, offset: Self.first(centring: index, of: count, in: region.rows))
   }
 
-  /// The first of `length` consecutive items that have `index` as near to their middle as possible.
+  /// Returns the first index of a window of `length` items that is centred on `index` and stays
+  /// within the list.
   static func first(centring index: Int, of count: Int, in length: Int) -> Int {
     max(min(index - length / 2, count - length), 0)
   }
@@ -53,7 +54,7 @@ extension Scene {
     drawMore(&buffer, list.region, from: list.first, of: list.count)
   }
 
-  /// Arrows at the right of a list that goes on above or below.
+  /// Draws scroll arrows to the right of a list that has more items above or below.
   func drawMore(_ buffer: inout CellBuffer, _ list: Region, from first: Int, of count: Int) {
     guard !list.isEmpty else { return }
     if first > 0 { buffer[list.endX, list.y] = Cell(glyphs.arrowUp, .label) }
@@ -62,7 +63,7 @@ extension Scene {
     }
   }
 
-  /// Writes what has been typed, or that typing searches, on the line above the details.
+  /// Draws the search text, or a hint on how to search, on the row above the details.
   func drawSearch(_ buffer: inout CellBuffer, _ filter: TypedFilter, above details: Region) {
     let label: Span =
       filter.isEmpty
@@ -81,7 +82,8 @@ extension Scene {
     drawLines(&buffer, region, lines)
   }
 
-  /// Lines broken to the width of a region, as many as it has room for.
+  /// Wraps lines to the width of a region and draws as many as fit, with an ellipsis if some are
+  /// cut off.
   func drawLines(_ buffer: inout CellBuffer, _ region: Region, _ lines: [[Span]]) {
     let wrapped = lines.flatMap { $0.isEmpty ? [[]] : $0.wrapped(width: region.columns) }
     for (row, line) in wrapped.prefix(region.rows).enumerated() {

@@ -2,17 +2,20 @@ internal import Cells
 internal import PBFT
 internal import Simulation
 
-/// What the last step has changed is underlined: that needs no colour, and moves nothing.
+/// Highlights for selections and changes.
+///
+/// Anything that the last step changed is underlined, which needs no colour and does not shift the
+/// layout.
 extension Scene {
-  /// Whether something is not what it was one step before; at the beginning nothing is new.
+  /// Whether a value of the simulation differs from one step earlier; always false at step 0.
   func hasChanged<Value: Equatable>(_ look: (World) -> Value) -> Bool {
     look(before) != look(world)
   }
 
-  /// Whether it happened at the last step.
+  /// Whether the event happened in the most recent step.
   func isNew(_ traceEvent: TraceEvent) -> Bool { traceEvent.step == world.step }
 
-  /// A chosen row: in reverse, with an arrow before it, on every page and in every window.
+  /// Highlights a selected row in reverse video, with an arrow to its left.
   func markChosen(_ buffer: inout CellBuffer, _ row: Region) {
     buffer.restyle(row) { $0.reverse }
     buffer[row.x - 1, row.y] = Cell(glyphs.arrowRight, Style(.focus))
@@ -20,7 +23,7 @@ extension Scene {
 }
 
 extension Style {
-  /// The same emphasis as something that the last step has changed, if it has.
+  /// Returns this style with the emphasis for recent changes added if `isChanged` is true.
   func changed(if isChanged: Bool) -> Style { isChanged ? adding(.fresh) : self }
 
   var isFresh: Bool { emphasis.contains(.fresh) }

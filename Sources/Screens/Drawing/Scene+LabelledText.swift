@@ -2,7 +2,7 @@ internal import Cells
 
 /// Text that wraps beside a label.
 extension Scene {
-  /// The room for a label at the left of its text.
+  /// The number of columns reserved for the label to the left of a text.
   static let indent: Int = 6
 
   /// Wraps a text; if it is too long, the last line overflows and so is drawn with an ellipsis.
@@ -12,7 +12,7 @@ extension Scene {
     return lines.prefix(size.rows - 1) + [lines[size.rows - 1] + [Span(" ")] + lines[size.rows]]
   }
 
-  /// A label at the left and a text that may go on below it.
+  /// Draws a label on the left, and text that wraps in the space to its right.
   func drawNamed(_ buffer: inout CellBuffer, _ region: Region, _ name: String, _ spans: [Span]) {
     guard region.rows > 0 else { return }
     buffer.put(name, at: region.origin.moved(right: 1), style: Style(.label, .bold))

@@ -3,9 +3,9 @@ internal import Evidence
 internal import Language
 internal import PBFT
 
-/// What the tabs show only under MACs and the optimisations of section 5.
+/// Labels and legend entries that appear only with MACs or the optimisations of §5.
 extension Scene {
-  /// Replaces the dot at the start of a digest reply.
+  /// The symbol that starts the arrow of a digest-only reply, in place of the usual dot.
   static let digestReplyMark: String = "d"
 
   /// A replica's tentative execution, rollback, waiting reads, unverified proposals and key.
@@ -34,7 +34,8 @@ extension Scene {
     return facts
   }
 
-  /// The legend of the words that these settings bring.
+  /// The legend section that explains the terms of the enabled optimisations; empty if there are
+  /// none.
   var optimisationLegend: [LegendChapter] {
     let lines: [(isShown: Bool, word: String, meaning: String)] = [
       (
@@ -73,7 +74,7 @@ extension Scene {
 }
 
 extension Message {
-  /// What follows the name of a reply that is tentative or only a digest.
+  /// The suffix for the name of a tentative or digest-only reply; empty for other messages.
   var qualifier: String { qualifier(tentative: " tentative", digest: " digest") }
 
   func qualifier(tentative: String, digest: String) -> String {

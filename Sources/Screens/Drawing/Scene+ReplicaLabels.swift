@@ -11,7 +11,8 @@ extension Scene {
     replica == id && highlightsReplica
   }
 
-  /// `R0 ★ primary`, `R0 ✗ CRASHED`; the word is left out rather than cut.
+  /// Returns a replica's title, such as `R0 ★ primary` or `R0 ✗ CRASHED`; a status that does not
+  /// fit is omitted.
   func title(_ id: ReplicaID, width: Int) -> Span {
     let mark: Unicode.Scalar? =
       world.isCrashed(id)
@@ -25,21 +26,23 @@ extension Scene {
       fitting(width, conditionWords(id).map { "\(name) \($0)" } + [marked, name, "\(id)"]), style)
   }
 
-  /// The same where the replica has no frame: reversed if it is selected, underlined after an event there.
+  /// Returns the title of a replica drawn without a frame: reversed if selected, underlined if it
+  /// just had an event.
   func nameLabel(_ id: ReplicaID, width: Int) -> Span {
     let title: Span = title(id, width: width)
     let isNew: Bool = history.recent.last?.contains { $0.kind.place == .replica(id) } == true
     return Span(title.text, (isSelected(id) ? title.style.reverse : title.style).changed(if: isNew))
   }
 
-  /// Draws a replica's frame, title and `foot` around `content`, which is dimmed if it has crashed.
+  /// Draws a replica's frame with its title and `foot` text around `content`, all dimmed if the
+  /// replica has crashed.
   func drawReplicaFrame(
     _ buffer: inout CellBuffer, _ region: Region, _ id: ReplicaID, foot: [Span],
     content: (inout CellBuffer, Region) -> Void
   ) {
     let style: Style = Style(world.isFaulty(id) ? .fault : isSelected(id) ? .focus : .frame)
     var lines: LineGlyphs = isSelected(id) ? glyphs.heavy : glyphs.light
-    // Without colour, the dashes stand for the dimming.
+    // A dashed border marks a crashed replica even on terminals that cannot show dimming.
     if world.isCrashed(id) { lines.vertical = glyphs.dashedDown }
     let inside: Region = buffer.box(region, lines: lines, style: style)
     content(&buffer, inside)
@@ -51,7 +54,7 @@ extension Scene {
     }
   }
 
-  /// What is to be said of a replica after its name, the longest first.
+  /// Returns alternative wordings of a replica's role or fault status, the longest first.
   private func conditionWords(_ id: ReplicaID) -> [String] {
     if world.isCrashed(id) { return ["CRASHED"] }
     let acts: [String] =
@@ -71,13 +74,14 @@ extension Scene {
     return ["\(role), epoch \(next.epoch) after seq \(next.since.number)", role]
   }
 
-  /// What is to be said of a machine that is no member, or not yet; nil of one that takes part.
+  /// Returns wordings for a replica that is joining, leaving, spare or in an old epoch; nil for an
+  /// up-to-date member.
   private func outsideWords(_ replica: Replica) -> [String]? {
     guard world.settings.isReconfigurable else { return nil }
     let id: ReplicaID = replica.id
     if world.members.contains(id) {
       guard replica.view.epoch < world.members.epoch else { return nil }
-      // Who was a member before knows less than the others; who was none is still on its way.
+      // A member of the older epoch is lagging behind; any other replica has not finished joining.
       return world.settings(of: replica.view).members.contains(id)
         ? ["still in epoch \(replica.view.epoch)", "in epoch \(replica.view.epoch)", "behind"]
         : ["not yet joined", "joining"]
@@ -86,7 +90,7 @@ extension Scene {
     return replica.lastExecuted > .zero ? ["has left", "left"] : ["spare"]
   }
 
-  /// `view 0`, `changing to view 1`.
+  /// Returns a replica's view label, such as `view 0` or `changing to view 1`.
   func viewLabel(_ id: ReplicaID, width: Int) -> Span {
     guard let stand = world.viewStatus(of: id) else { return Span("") }
     let view: String = "\(formatter.terms.view) \(stand.view.name)"
@@ -99,7 +103,8 @@ extension Scene {
     return Span(fitting(width, ["changing to \(view)", "to \(view)"]), Style(.viewChange, .bold))
   }
 
-  /// The index of its group in the partition; nil unless the network is partitioned.
+  /// Returns the index of the replica's group in a network partition, or nil if there is no
+  /// partition.
   func partitionSide(of id: ReplicaID) -> Int? {
     guard linkConditions.first?.kind == .partitioned else { return nil }
     return net.groups.firstIndex { $0.contains { $0.name == .replica(id) } }
@@ -109,7 +114,8 @@ extension Scene {
     Style(index.isMultiple(of: 2) ? .fault : .notice, .bold)
   }
 
-  /// `side 1: R0 R1`; nil unless the network is partitioned.
+  /// Returns a label for the replica's side of a partition, such as `side 1: R0 R1`, or nil if
+  /// there is no partition.
   private func partitionLabel(_ id: ReplicaID, timeout: String?, width: Int) -> Span? {
     guard let index = partitionSide(of: id) else { return nil }
     let side: String = "side \(index + 1)"
@@ -128,9 +134,10 @@ extension Scene {
       ?? texts
   }
 
-  /// Its side of a partition or else the gravest fault of its links, and a timeout of its own.
+  /// Returns a label for the replica's partition side or most severe link fault, and for any custom
+  /// timeout.
   ///
-  /// Empty if there is nothing to say.
+  /// The label is empty if none of these applies.
   func linkLabel(_ id: ReplicaID, width: Int) -> [Span] {
     let own: Principal = .replica(id)
     let timeout: String? = ownTimeout(of: id)

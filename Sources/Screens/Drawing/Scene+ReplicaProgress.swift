@@ -7,14 +7,17 @@ internal import Simulation
 
 /// Phases, votes, timers and watermarks, as every tab shows them.
 extension Scene {
-  /// The sequence numbers that a lesson points at.
+  /// The sequence numbers that the lesson currently highlights.
   var pointedSequences: [SequenceNumber] {
     pointers.compactMap { if case .cell(_, _, let n) = $0 { n } else { nil } }
   }
 
   var pointedSequence: SequenceNumber? { pointedSequences.first }
 
-  /// The sequence number under discussion: of the lesson, of the last event, in conflict, or in progress.
+  /// The sequence number to focus on.
+  ///
+  /// In order of preference, it is the one that the lesson highlights, that of the last event, one
+  /// with a conflict, or the one in progress.
   var discussedSequence: SequenceNumber {
     pointedSequence ?? eventSequence ?? world.sequenceInConflict ?? world.sequenceInProgress
   }
@@ -46,7 +49,8 @@ extension Scene {
     }
   }
 
-  /// The same, followed by the view of the phase if the replica has left that view.
+  /// Returns the phase label, followed by the view in which the phase was reached if the replica
+  /// has left that view.
   func phaseLabel(_ progress: SequenceProgress, width: Int) -> Span {
     let label: Span = phaseLabel(progress)
     guard let view = progress.earlierView else { return label }
@@ -62,7 +66,8 @@ extension Scene {
     badge(progress.remark == .withheld ? nil : progress.digest, padded: padded)
   }
 
-  /// Request and phase in one line; of an equivocating primary, the requests that it sent.
+  /// Returns the request and its phase on one line or, for an equivocating primary, the conflicting
+  /// requests it sent.
   func phaseLine(_ n: SequenceNumber, at id: ReplicaID, width: Int) -> [Span] {
     let sides: [(digest: Digest, recipients: [ReplicaID])] = equivocation(at: n, by: id)
     if !sides.isEmpty {
@@ -95,29 +100,33 @@ extension Scene {
     return Span(fitting(width, ["own log: \(word)", "log: \(word)", word, ""]), .quiet)
   }
 
-  /// `commits ●●○`, or `commits 8/11` where dots would be too many to count.
+  /// Returns a vote count such as `commits ●●○`, or `commits 8/11` if more than five votes are
+  /// needed.
   func voteLabel(_ votes: VoteCount, width: Int, name: String? = nil) -> Span {
     let name: String = name ?? (votes.kind == .accepted ? "votes" : votes.kind.plural.lowercased())
     let count: String =
       votes.need > 5
       ? "\(votes.have)/\(votes.need)"
       : bar(votes.have, of: votes.need, glyphs.received, glyphs.kept)
-    // Below a request, `votes` would seem to be votes for that request.
+    // Label view-change votes `new view`, because `votes` below a request would read as votes for
+    // that request.
     let short: String = votes.kind == .viewChange ? "new view" : "votes"
     return Span(fitting(width, ["\(name) \(count)", "\(short) \(count)", count]))
   }
 
-  /// The votes towards the next phase, or else a remark.
+  /// Returns the vote count for the next phase or, if there is none, a remark on the request's
+  /// progress.
   func detailLabel(_ progress: SequenceProgress, width: Int) -> Span? {
     progress.votes.map { voteLabel($0, width: width) }
       ?? formatter.remark(progress).map { Span($0, .quiet) }
   }
 
-  /// The votes for its next checkpoint (§4.3).
+  /// Returns the vote count for a replica's next checkpoint, or a note that its checkpoint is
+  /// stable (§4.3).
   func checkpointLabel(_ id: ReplicaID, width: Int) -> Span? {
     guard let own = world.pbft(id) else { return nil }
     guard let next = world.nextCheckpoint(at: own) else {
-      // A stable one stays until the replica has executed more.
+      // Keep showing a stable checkpoint until the replica executes another request.
       guard own.low > .zero, own.low == own.lastExecuted else { return nil }
       let names: [String] = [
         "checkpoint \(own.low.number) stable", "checkpoint \(own.low.number)", "checkpoint",
@@ -132,7 +141,8 @@ extension Scene {
     return Span(fitting(width, others + labels + ["checkpoint", ""]), Style(.upkeep))
   }
 
-  /// For places with a single line: the quorum being collected, a remark, or an equivocator's own phase.
+  /// Returns a one-line status for a replica: the votes it is collecting, a remark, or an
+  /// equivocator's own phase.
   func quorumLabel(_ n: SequenceNumber, at id: ReplicaID, width: Int) -> Span {
     guard !world.isCrashed(id) else { return Span("") }
     if let own = equivocatorPhase(n, at: id, width: width) { return own }
@@ -160,14 +170,15 @@ extension Scene {
       Style(.upkeep))
   }
 
-  /// `1.8s`.
+  /// Formats the time until `due`, such as `1.8s`.
   func countdown(to due: Instant) -> String {
     let tenths: Int =
       (max(due.microseconds - max(now, world.now).microseconds, 0) + 99_999) / 100_000
     return tenths < 100 ? "\(tenths / 10).\(tenths % 10)s" : "\(tenths / 10)s"
   }
 
-  /// The watermarks, and given room a tick for each executed sequence number between them (§4.3).
+  /// Returns a replica's watermarks and, if it fits, a bar of how far it has executed between them
+  /// (§4.3).
   func watermarkLine(_ id: ReplicaID, width: Int) -> [Span] {
     guard let marks = world.summary(of: id).watermarks else { return [] }
     let (low, high): (Int, Int) = (marks.lowerBound.number, marks.upperBound.number)
@@ -187,6 +198,7 @@ extension Scene {
       + String(repeating: text(empty), count: count - filled)
   }
 
+  /// The sequence number shown in big mode, the large display for projectors.
   var bigSequence: SequenceNumber {
     pointedSequence ?? world.sequenceInConflict ?? world.sequenceInProgress
   }

@@ -4,9 +4,10 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// The view number in block digits, for big mode.
+/// Draws the view number in block digits for big mode, the large display for projectors.
 extension Scene {
-  /// The view that a quorum still works in, or else the highest one that has been asked for.
+  /// The highest entered view if a quorum is still active in it, or else the highest requested
+  /// view.
   var prevailingView: View {
     let (asked, entered): (View, View?) = world.highestViews
     let working: Int = world.members.replicas.count { id in
@@ -16,7 +17,7 @@ extension Scene {
     return working >= settings.needs.quorum ? entered ?? asked : asked
   }
 
-  /// The widths that suit a view's number, the larger first.
+  /// Returns the two panel widths that fit a view's number in block digits, the larger first.
   func viewPanelWidths(_ view: View) -> [Int] {
     let dots: Int = max(BlockLetters(view.name).width, 4)
     return [2 * dots + 3, max(dots + 2, 8)]

@@ -4,9 +4,11 @@ internal import Explanations
 internal import PBFT
 internal import Simulation
 
-/// The shared state at one moment, with the symbols and labels that several parts of the screen use.
+/// A snapshot of the shared state for drawing, with the symbols and labels that several parts of
+/// the screen use.
 ///
-/// It holds nothing of any tab or window. It is a class, so that each derived value is computed once.
+/// It holds no state of any tab or window. It is a class, so that each derived value is computed
+/// only once.
 final class Scene: SharedState {
   let history: History
   let world: World
@@ -21,7 +23,8 @@ final class Scene: SharedState {
   /// False if the tab highlights something other than the selected replica.
   let highlightsReplica: Bool
 
-  /// The simulation one step earlier; at the first step the same, so that nothing is marked as new.
+  /// The simulation one step earlier; at the first step it equals `world`, so that nothing is
+  /// marked as new.
   private(set) lazy var before: World = lookups.previousWorld ?? world
   private(set) lazy var formatter: EventFormatter = EventFormatter(world, rounds: true)
   private(set) lazy var inFlight: [Envelope] = world.inFlight
@@ -30,13 +33,14 @@ final class Scene: SharedState {
   /// The faults of the network.
   private(set) lazy var net: NetworkSummary = NetworkSummary(world)
   private(set) lazy var linkConditions: [LinkCondition] = world.linkConditions
-  /// The instant on the screen, which lies between two events while something moves.
+  /// The displayed time, which lies between two events during an animation.
   private(set) lazy var now: Instant = shownInstant ?? world.now
 
   /// Another protocol's simulation, shown in place of the main one.
   typealias Mirror = (history: History, messages: MessageLog, previousWorld: World?)
 
-  /// With `letters`, the scene names digests by them instead of in its own order.
+  /// Creates a scene; `requestLabels`, if given, replaces the simulation's own assignment of labels
+  /// to digests.
   init(
     _ state: some SharedState, highlightsReplica: Bool = true, showing mirror: Mirror? = nil,
     letters: DigestList? = nil
@@ -57,18 +61,19 @@ final class Scene: SharedState {
 
   var settings: Settings { world.settings }
 
-  /// The name of a digest: its letter, or `null`.
+  /// Returns the label of a request digest, such as `A` or `null`.
   func letter(_ digest: Digest) -> String { formatter.name(of: digest) }
 
-  /// The same where only a letter has room: `-` stands for null there.
+  /// Returns the label of a request digest for narrow spaces, with `-` for the null request.
   func sign(_ digest: Digest) -> String {
     digest == Batch.null.digest ? "-" : formatter.name(of: digest)
   }
 
-  /// Who leads, and where.
+  /// The labels that name the current view and its primary.
   var views: ViewLabels { world.viewLabels(arrow: text(glyphs.arrowRight)) }
 
-  /// `3C`, or what names the message otherwise; without blanks between them.
+  /// Returns a compact description of what a message is about, such as `3C` for request C at
+  /// sequence number 3.
   func subject(_ message: Message) -> String {
     switch message {
     case .request(let request): return request.description
@@ -90,7 +95,7 @@ final class Scene: SharedState {
     }
   }
 
-  /// `1.94`: how long until then.
+  /// Formats the seconds until an instant, such as `1.94`.
   func remaining(until instant: Instant) -> String {
     Instant(microseconds: max(instant.microseconds - world.now.microseconds, 0)).rounded
   }
@@ -104,7 +109,8 @@ final class Scene: SharedState {
     }
   }
 
-  /// The mark of what was made of a message: it counts, it is kept, it was not needed, it is refused.
+  /// Returns the symbol for how a receiver handled a message: counted, stored, not needed or
+  /// rejected.
   func mark(_ finding: RuleResult) -> Span {
     let mark = text(glyph(of: finding.mark))
     return switch finding.mark {
@@ -114,7 +120,8 @@ final class Scene: SharedState {
     }
   }
 
-  /// The mark of what has become of a message: on every page, and at the end of its path.
+  /// Returns the symbol for a delivery status; `isRight` sets the direction of an in-flight
+  /// arrowhead.
   func glyph(of fate: DeliveryStatus.Category, isRight: Bool = true) -> Unicode.Scalar {
     let ladder = glyphs.delivery
     return switch fate {
@@ -157,23 +164,23 @@ final class Scene: SharedState {
 }
 
 extension String {
-  /// With blanks before it up to a width.
+  /// Returns the string padded with leading spaces to a width in columns.
   func right(_ width: Int) -> String {
     String(repeating: " ", count: max(0, width - columns)) + self
   }
 
-  /// Filled with blanks up to a width.
+  /// Returns the string padded with trailing spaces to a width in columns.
   func left(_ width: Int) -> String {
     self + String(repeating: " ", count: max(0, width - columns))
   }
 }
 
-/// The first of several texts that fits; the last, whatever it is, where none does.
+/// Returns the first text that fits the width, or the last text if none does.
 func fitting(_ width: Int, _ texts: [String]) -> String {
   texts.first { $0.columns <= width } ?? texts.last ?? ""
 }
 
-/// The same with styles.
+/// Returns the first styled text that fits the width, or the last one if none does.
 func fitting(_ width: Int, _ texts: [[Span]]) -> [Span] {
   texts.first { $0.columns <= width } ?? texts.last ?? []
 }

@@ -4,7 +4,7 @@ internal import Simulation
 
 /// The regions of the screen, shared by drawing and hit testing so that the two cannot disagree.
 struct ScreenLayout {
-  /// The tab bar; it has no rows where there is no room for it.
+  /// The region of the tab bar, which is empty on screens with fewer than 22 rows.
   let tabBar: Region
   let header, body, timeline, footer: Region
 
@@ -21,30 +21,32 @@ struct ScreenLayout {
 /// Something on the screen that can be clicked.
 enum ClickTarget: Hashable, Sendable {
   case replica(ReplicaID)
-  /// The number of a message on its way.
+  /// A message in flight, by its ID.
   case message(Int)
   case action(Action)
-  /// Something that a tab selects with an action of its own.
+  /// An item in a tab, with the tab's action that selects it.
   case item(Action)
   /// A sequence number in the card of a replica.
   case sequence(SequenceNumber, at: ReplicaID)
-  /// A step of the present line.
+  /// A step on the timeline of the current branch.
   case moment(Int)
   /// The open window, which handles its own clicks.
   case window
-  /// What a number has reached at a replica, and why.
+  /// A phase of a sequence number at a replica; a click explains why it has or has not been
+  /// reached.
   case why(ReplicaID, WhyCell)
 }
 
 /// The regions between the tab bar and the timeline; a part that is not shown has no rows.
 struct BodyLayout {
-  /// From the bottom up.
+  /// The regions of the lesson text, the next event, the commentary and the watched values, from
+  /// the bottom up.
   let lesson, next, commentary, watched: Region
-  /// What is left for the tab, and what a window may cover.
+  /// The remaining region, which the tab fills and a window may cover.
   let above: Region
-  /// The last rows of `above`, on the tabs that list the messages in flight.
+  /// The last rows of `tabArea`, on the tabs that list the messages in flight.
   let inFlight: Region
-  /// `above` without that list.
+  /// The part of `tabArea` above the list of messages in flight.
   let rest: Region
 
   /// Divides the screen at its current size, or at the smallest size if that is not known yet.

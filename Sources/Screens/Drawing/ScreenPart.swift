@@ -7,7 +7,7 @@ package import Cells
 package struct ScreenPart {
   package let name: String
   package let region: Region
-  /// It lies over what is drawn before it, as a window does.
+  /// Whether the part covers parts drawn earlier, as a window does.
   package let isOver: Bool
   private let click: (Position) -> ClickTarget?
   private let paint: (inout CellBuffer) -> Void
@@ -24,12 +24,12 @@ package struct ScreenPart {
     self.paint = paint
   }
 
-  /// The same, to be looked at only.
+  /// A copy of this part that ignores clicks.
   var withoutClicks: ScreenPart { ScreenPart(name, region, isOver: isOver, paint: paint) }
 
-  /// Draws it where it belongs.
+  /// Draws the part into its region of the buffer.
   package func draw(_ buffer: inout CellBuffer) { paint(&buffer) }
 
-  /// What lies at a place of it, if that can be clicked.
+  /// Returns the click target at a position, if there is one.
   func target(at position: Position) -> ClickTarget? { click(position) }
 }

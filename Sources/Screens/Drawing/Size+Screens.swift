@@ -4,7 +4,7 @@ package import Cells
 extension Size {
   private static let largestScreen: Size = Size(columns: 400, rows: 200)
 
-  /// What to do about a text that names no such size.
+  /// The error text for an invalid screen size, which gives the expected format and range.
   package static var screenAdvice: String {
     "expected columns and rows like 100x28, from \(leastBigSize.columns)x\(leastBigSize.rows) "
       + "to \(largestScreen.columns)x\(largestScreen.rows)"

@@ -1,17 +1,20 @@
 internal import Cells
 
-/// Rows of cells under headings, as wide as what stands in them; where that is too wide, the columns that matter
-/// least are left out, then the columns stand closer, and at last their headings are cut.
+/// A table with headings, whose columns are sized to their contents.
+///
+/// If it is too wide, it first drops the least important columns, then narrows the gaps, and
+/// finally shortens the headings.
 struct Table {
   struct Column {
     let heading: String
     let cells: [Span]
-    /// The higher, the sooner it is left out; 0 never is.
+    /// The column's priority for being dropped from a table that is too wide: highest first, and 0
+    /// means never.
     var spare = 0
   }
 
   private let columns: [Column]
-  /// The blanks between two columns.
+  /// The number of spaces between two columns.
   private let gap: Int
 
   init(_ columns: [Column], width: Int) {
@@ -35,7 +38,7 @@ struct Table {
     columns.indices.map { Span(columns[$0].heading.left(room($0)), Style(.label, .bold)) }
   }
 
-  /// One row; the blanks behind a cell are plain.
+  /// Returns one row, with each cell padded by unstyled spaces.
   func row(_ index: Int) -> [Span] {
     columns.indices.flatMap { place in
       let cell = columns[place].cells[index]
@@ -43,7 +46,7 @@ struct Table {
     }
   }
 
-  /// Of a column, with the blanks before the next one.
+  /// Returns the width of a column, including the gap before the next column.
   private func room(_ place: Int) -> Int {
     columns[place].width + (place == columns.count - 1 ? 0 : gap)
   }

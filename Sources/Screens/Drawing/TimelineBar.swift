@@ -1,26 +1,26 @@
 internal import PBFT
 internal import Simulation
 
-/// The steps of a line spread over a number of cells, for drawing and for clicking.
+/// Maps a range of steps to the cells of a timeline bar, for drawing and hit testing.
 struct TimelineBar: Hashable {
   let first: Int
   let last: Int
   let columns: Int
 
-  /// A bar from one step to another; there is always one cell, and one step.
+  /// Creates a bar for the steps `first` to `last`, with at least one cell and one step.
   init(first: Int = 0, last: Int, columns: Int) {
     self.first = first
     self.last = max(first, last)
     self.columns = max(columns, 1)
   }
 
-  /// The cell of a step: the first step has the first, the last alone the last.
+  /// Returns the cell that shows a step; only the last step maps to the last cell.
   func cell(of step: Int) -> Int {
     guard last > first else { return 0 }
     return (min(max(step, first), last) - first) * (columns - 1) / (last - first)
   }
 
-  /// The steps of a cell; none where a line is shorter than its bar.
+  /// Returns the steps that a cell shows; nil for some cells if the bar has more cells than steps.
   func steps(of cell: Int) -> ClosedRange<Int>? {
     guard last > first, columns > 1 else { return cell == 0 ? first...last : nil }
     let (length, cells) = (last - first, columns - 1)
@@ -29,7 +29,8 @@ struct TimelineBar: Hashable {
     return lower <= upper && lower <= length ? first + lower...first + min(upper, length) : nil
   }
 
-  /// The step that a click on a cell means: its first, or the nearest where it has none.
+  /// Returns the step that a click on a cell selects: the cell's first step, or the nearest step if
+  /// it has none.
   func step(at cell: Int) -> Int {
     let cell = min(max(cell, 0), columns - 1)
     if let steps = steps(of: cell) { return steps.lowerBound }
@@ -37,11 +38,11 @@ struct TimelineBar: Hashable {
   }
 }
 
-/// What a cell of the line of time may tell, from the least to the gravest.
+/// A symbol on the timeline bar; the cases are in order of increasing priority.
 ///
-/// Where several things fall into one cell the gravest is shown. The present moment is never hidden, and a
-/// violation by nothing else. Then comes what a person has done there, a fault and a note; then what was
-/// brought about by it, a view; then what can be found in other ways.
+/// A cell with several marks shows the one with the highest priority. The current step and
+/// violations rank highest, then the user's faults and notes, then the views that result, and last
+/// the marks that can be found in other ways.
 enum TimelineMark: Hashable {
   case checkpoint, viewChange, fork
   /// The last view that was entered in the cell.
@@ -49,7 +50,7 @@ enum TimelineMark: Hashable {
   case note, fault, violation, here
 }
 
-/// What is painted on a line of time.
+/// Chooses the marks to draw on the timeline of one branch.
 struct TimelinePainter {
   let history: History
   let line: [BranchSegment]
@@ -63,7 +64,7 @@ struct TimelinePainter {
     forks = history.forks(along: line)
   }
 
-  /// The gravest thing in a cell, without the present moment.
+  /// Returns the highest-priority mark for a range of steps, ignoring the current step.
   func mark(in steps: ClosedRange<Int>) -> TimelineMark? {
     let marks = history.marks(in: steps, along: line)
     if marks.contains(.violation) { return .violation }
@@ -74,11 +75,12 @@ struct TimelinePainter {
     }
     if Self.isAny(of: forks, in: steps) { return .fork }
     if marks.contains(.viewChange) { return .viewChange }
-    // Among that many steps one always has a checkpoint; a mark in every cell would say nothing.
+    // Omit checkpoints if a cell covers over 100 steps, because nearly every cell would then have
+    // the mark.
     return marks.contains(.checkpoint) && steps.count <= 100 ? .checkpoint : nil
   }
 
-  /// Whether one of these, which are in order, is among those steps.
+  /// Whether any step in the sorted array lies within `steps`.
   private static func isAny(of sorted: [Int], in steps: ClosedRange<Int>) -> Bool {
     let first: Int = sorted.partitionPoint { $0 >= steps.lowerBound }
     return first < sorted.count && sorted[first] <= steps.upperBound

@@ -4,10 +4,13 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// The sentences about the last event, the next event and what is awaited; each list has its longest first.
+/// The sentences about the last event, the next event and what the cluster is waiting for.
+///
+/// Each array holds alternative wordings, the longest first.
 extension CommentaryDrawing {
   var lastEvent: [String] {
-    // While time runs through housekeeping, the sentence stays on the last event that mattered.
+    // While playback passes over routine background events, keep describing the last significant
+    // event.
     let step: Int =
       scene.isRunning ? min(scene.playback.motion?.firstStep ?? world.step, world.step) : world.step
     if let command = history.skippedCommand(at: step) {
@@ -20,7 +23,7 @@ extension CommentaryDrawing {
     return Narrator(world).sentences(history.traceEvents(of: step))
   }
 
-  /// Found by letting the next event happen in a copy of the simulation.
+  /// Returns descriptions of the next event, found by performing it in a copy of the simulation.
   func nextEvent(hasHint: Bool) -> [String] {
     var command: Command = .step
     switch history.nextRecordedAction {
@@ -46,10 +49,12 @@ extension CommentaryDrawing {
     return scene.lesson == nil && !hasHintAbove ? [hinting(idle + "; ", .request), idle] : [idle]
   }
 
-  /// Whether the row of the next event says what to do; outside a lesson, a row above it does.
+  /// Whether the hint on what to do next goes in the next-event row; outside a lesson, it goes in a
+  /// row above.
   var hasHintInNextEvent: Bool { scene.lesson != nil && !hasHintAbove }
 
-  /// Whether a refusal or the sentence of step 0 already says what to do, which the screen says only once.
+  /// Whether an error or the text for step 0 already shows a hint; the screen shows only one hint
+  /// at a time.
   private var hasHintAbove: Bool { isRefusing || world.step == 0 && scene.lesson?.isOver != false }
 
   private var isRefusing: Bool { !display.isPlainMode && notice?.isRefusal == true }
@@ -58,14 +63,14 @@ extension CommentaryDrawing {
     scene.lesson?.isOver == false ? .nextStop : .requestOrCommand
   }
 
-  /// A sentence with a hint, which names the user's own keys.
+  /// Appends a hint to a text, naming the keys as the user has bound them.
   private func hinting(_ text: String, _ hint: NextStepHint) -> String {
     let whole: String = text + scene.ascii(scene.hint(hint))
     return display.isPlainMode ? whole : scene.keys.translated(whole)
   }
 }
 
-/// Where one is, and how things are, in sentences of one fact each.
+/// The output of the `where` command: the current step and the cluster's status, one fact per line.
 extension CommentaryDrawing {
   var whereLines: [String] {
     let history = history

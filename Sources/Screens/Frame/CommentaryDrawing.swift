@@ -3,7 +3,9 @@ internal import Explanations
 internal import Language
 internal import Simulation
 
-/// The rows below every tab, which no window covers: the last event, what is awaited, and answers to keys.
+/// Draws the rows below every tab: the last event, what the cluster is waiting for, and notices.
+///
+/// No window covers these rows.
 struct CommentaryDrawing: Drawing {
   let scene: Scene
   var notice: Notice?
@@ -25,7 +27,8 @@ struct CommentaryDrawing: Drawing {
     ]
   }
 
-  /// What fits, by priority: the answer to a key, a violation, a note, the last event, what is awaited.
+  /// Returns the lines that fit, in priority order: a notice, a violation, a note, the last event
+  /// and the wait reason.
   private func commentary(_ size: Size) -> [[Span]] {
     var free: Int = size.rows
     func take(_ spans: [Span], leaving reserved: Int = 0) -> [[Span]] {
@@ -35,9 +38,10 @@ struct CommentaryDrawing: Drawing {
       return lines
     }
     let answer: [[Span]] = take(answer(size.columns))
-    // However long these are, a row is left for the last event.
+    // Reserve a row for the last event, however long the violation and the note are.
     let remarks: [[Span]] = take(violation, leaving: 1) + take(note, leaving: 1)
-    // What is awaited could give away the answer to a question. Until the NEW-VIEW, the View change tab says it itself.
+    // Hide the wait reason if it could reveal the answer to a question, or if the View change tab
+    // already shows it.
     let isInTable: Bool =
       scene.tab == .viewChange && world.highestViews.asked != world.highestViews.entered
     let showsAwaited: Bool = scene.activeQuestion?.isRevealed != false && !isInTable
@@ -58,7 +62,8 @@ struct CommentaryDrawing: Drawing {
       + (showsAwaited && free > 0 ? take([Span(fitting(size.columns, awaited))]) : [])
   }
 
-  /// The answer to the last key or command; without one, the command that the next step would repeat.
+  /// Returns the current notice or progress text or, if there is none, the command that the next
+  /// step would repeat.
   private func answer(_ columns: Int) -> [Span] {
     guard let notice = progress ?? notice else {
       return scene.lookups.lookedUp.map {

@@ -17,7 +17,7 @@ struct FooterDrawing: ClickableDrawing {
     for hint in hintPlaces(region) { buffer.put(hint.spans, at: hint.region.origin) }
   }
 
-  /// Each hint with its place and what a click on it does.
+  /// Lays out the key hints that fit, returning each hint's click action, text and region.
   func hintPlaces(_ region: Region) -> [(action: Action, spans: [Span], region: Region)] {
     var places: [(action: Action, spans: [Span], region: Region)] = []
     func place(_ action: Action, _ spans: [Span], at x: Int) {
@@ -25,12 +25,12 @@ struct FooterDrawing: ClickableDrawing {
       places.append((action, spans, place))
     }
     let help = [Span(firstKey(.help) + " ", Style(.key)), Span("help")]
-    // Where letters search, q does too.
+    // In a searchable list `q` types into the search, so offer Ctrl-C for quitting.
     let quit = [
       Span((filter == nil ? firstKey(.quit) : "Ctrl-C") + " ", Style(.key)),
       Span("quit"),
     ]
-    // On the narrowest screens the fault keys need the room.
+    // On the narrowest screens, drop the quit hint to make room for the keys that inject faults.
     let end: Int = region.endX - (region.columns < leastSize.columns ? -1 : quit.columns + 1)
     if end < region.endX { place(.quit, quit, at: end) }
     place(.help, help, at: end - help.columns - 2)
@@ -48,7 +48,7 @@ struct FooterDrawing: ClickableDrawing {
     return places
   }
 
-  /// What answers the question on the screen, or asks the next one.
+  /// Returns the key hint for answering the open question, or for getting the next one.
   private func hint(_ activeQuestion: ActiveQuestion) -> [Span] {
     if activeQuestion.isRevealed {
       return scene.classroom.quizSession == nil
@@ -63,7 +63,8 @@ struct FooterDrawing: ClickableDrawing {
     scene.keys.entry(action)?.firstLabel ?? ""
   }
 
-  /// The hints that want a place, the most important first; `order` is their place from the left.
+  /// The candidate hints, most important first; `order` sorts them from left to right in the
+  /// footer.
   private var hints: [(order: Int, action: Action, spans: [Span])] {
     let answering: [Span] = scene.activeQuestion.map(hint) ?? []
     let isLed: Bool = (scene.lesson != nil || scene.classroom.tour != nil) && !scene.isSolving
@@ -71,7 +72,7 @@ struct FooterDrawing: ClickableDrawing {
       answering.isEmpty ? [] : [(-50, -1, .ask, answering)]
     let isOnReplica: Bool = selection == .replica(scene.replica)
     for entry in scene.keys.table where (entry.group.tab ?? scene.tab) == scene.tab {
-      // What a key means elsewhere is not offered where it means something else.
+      // Skip a binding whose key has a different action on the current tab.
       let offer: OfferedAction? = offers.first { $0.action == entry.action }
       guard let rank = entry.rank ?? offer?.hint.map({ _ in 15 }),
         let key = entry.keys.first,
@@ -96,7 +97,7 @@ struct FooterDrawing: ClickableDrawing {
       case .skip(1): (priority, word) = (-30, "step")
       case .skip: word = "back"
       default:
-        // The keys of the tab follow those that act on the selection.
+        // Place the tab's own keys after the keys that act on the selection.
         if entry.group.tab != nil || scene.cursor.focus == .messages && entry.action == .down {
           (priority, order) = (rank - 20, 21)
         }

@@ -29,9 +29,9 @@ struct HeaderDrawing: Drawing {
     }
   }
 
-  /// The pieces of the left side, as many and as long as there is room for.
+  /// Returns the most detailed set of items that fits on the left side of the header.
   ///
-  /// Step, branch and seed stand in the row of the timeline.
+  /// The step, branch and seed are shown in the timeline row instead.
   private func place(_ room: Int) -> [String] {
     let views = scene.views
     let running =
@@ -42,7 +42,7 @@ struct HeaderDrawing: Drawing {
       }
     let essential = [views.change, views.leader, "\(scene.now.rounded) s"]
     let sizes = sizes
-    // Who the members are must not be missed where that can change.
+    // If the cluster can be reconfigured, keep its membership visible even in a narrow header.
     let changing =
       !world.settings.isReconfigurable
       ? []
@@ -59,7 +59,9 @@ struct HeaderDrawing: Drawing {
     return fitting ?? candidates[candidates.count - 1]
   }
 
-  /// `4 replicas`; where the members can change, the epoch too, and how many follow from when on; the longest first.
+  /// Alternative labels for the cluster size, such as `4 replicas`, the longest first.
+  ///
+  /// For a reconfigurable cluster they include the epoch and any pending membership change.
   var sizes: [String] {
     let count: Int = scene.cluster.replicaCount
     let size: String = "\(count) replicas"
@@ -88,10 +90,10 @@ struct HeaderDrawing: Drawing {
     ]
   }
 
-  /// The faults of links and timeouts, those of replicas, what holds in spite of them, and which rules are off; as long
-  /// as the row has room for.
+  /// Returns the right side of the header: network and replica faults, the guarantee, disabled
+  /// rules and safety.
   ///
-  /// Faults are never left out: where everything else is too long, they take the fewest words.
+  /// It uses the longest wording that fits. Faults are abbreviated if necessary, but never omitted.
   func health(_ columns: Int) -> [Span] {
     let place = 19
     let variants = [0, 1, 2, 3].map(health(shortness:))
@@ -114,15 +116,18 @@ struct HeaderDrawing: Drawing {
     [Span(text, Style(.header).underline), Span("  ", Style(.header))]
   }
 
-  /// What is told shorter first: the violation, which the line below tells whole; then the guarantee; then the
-  /// rules.
+  /// Returns the fault and safety status, abbreviated to a level from 0 (full) to 3.
+  ///
+  /// The violation is shortened first, since the commentary gives it in full, then the guarantee,
+  /// then the disabled rules.
   private func health(shortness: Int) -> [Span] {
     let plain = Style(.header)
     let guarantee = world.guarantee
     let count = "\(guarantee.count)" + (guarantee.faultsTolerated.map { "/\($0)" } ?? "")
     var spans: [Span] = []
     if guarantee.countsLiars, guarantee.status == .void {
-      // No lie at all is tolerated: that is told apart from the crashes.
+      // This protocol tolerates no Byzantine replicas, so show their count separately from the
+      // crashes.
       let (crashes, liars) = ("\(guarantee.crashes)", "\(guarantee.liars)")
       let most = guarantee.faultsTolerated ?? 0
       let hasByzantine: Bool = guarantee.liars > 0

@@ -8,7 +8,7 @@ internal import Simulation
 struct InFlightDrawing: Drawing {
   let scene: Scene
 
-  /// The room at the left of the list of what is on its way.
+  /// The number of columns reserved for the heading to the left of the list.
   private static let listIndent = 14
 
   func parts(_ bodyLayout: BodyLayout) -> [ScreenPart] {
@@ -27,11 +27,11 @@ struct InFlightDrawing: Drawing {
     ]
   }
 
-  /// The messages on their way, as many as fit into the rows.
+  /// Draws as many of the messages in flight as fit in the region.
   private func drawInFlight(_ buffer: inout CellBuffer, _ region: Region) {
     guard region.rows > 0 else { return }
     let isFocused = scene.cursor.focus == .messages
-    // A blank is left before the list.
+    // Choose a heading that leaves a space before the list.
     let count = scene.inFlight.count
     let heading = fitting(Self.listIndent - 2, ["in flight \(count)", "\(count) msgs", "\(count)"])
     buffer.put(
@@ -52,7 +52,8 @@ struct InFlightDrawing: Drawing {
     }
   }
 
-  /// Each message on its way with its place; those above or below the region are not seen.
+  /// Lays out all messages in flight; those scrolled out of view get positions above or below the
+  /// region.
   func messagePlaces(_ region: Region) -> [(envelope: Envelope, item: [Span], region: Region)] {
     let indent = Self.listIndent
     let room = max(region.columns - indent - 1, 0)
@@ -77,12 +78,13 @@ struct InFlightDrawing: Drawing {
     }
   }
 
-  /// What was on its way one step before, by number.
+  /// The messages that were in flight one step earlier, by ID.
   private var earlierMessages: [Int: Envelope] {
     Dictionary(scene.before.inFlight.map { ($0.id, $0) }) { first, _ in first }
   }
 
-  /// A message with a mark at its number if it is new, or else at what has become of it.
+  /// Underlines the ID of a new message, or the parts of an existing message's entry that the last
+  /// step changed.
   private func changed(_ item: [Span], _ envelope: Envelope, _ earlier: [Int: Envelope]) -> [Span] {
     guard let was = earlier[envelope.id] else {
       return [Span(item[0].text, item[0].style.changed(if: true))] + item.dropFirst()
@@ -92,7 +94,8 @@ struct InFlightDrawing: Drawing {
     }
   }
 
-  /// Number, way, what it says and when it arrives.
+  /// Returns a message's list entry: its ID, sender and recipient, kind, request label and arrival
+  /// time.
   private func item(_ envelope: Envelope, isNext: Bool) -> [Span] {
     let message = envelope.message
     let style = isNext ? scene.style(message).bold : scene.style(message)

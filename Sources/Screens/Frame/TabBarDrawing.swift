@@ -10,7 +10,7 @@ struct TabBarDrawing: ClickableDrawing {
     }
   }
 
-  /// The tabs that give way when the bar is too narrow, in that order.
+  /// The tabs to hide when the bar is too narrow, in the order in which they are hidden.
   private static let dispensable: [Tab] = [
     .rules, .message, .ladder, .timeline, .start, .viewChange, .quorums, .diagram, .compare,
   ]
@@ -19,10 +19,11 @@ struct TabBarDrawing: ClickableDrawing {
     for name in tabTitleRegions(region) { buffer.put(name.spans, at: name.region.origin) }
   }
 
-  /// Each tab's title with its region; `more` stands for the next tab that has no room.
+  /// Lays out the tab titles; if some are hidden, a final `more` item links to the next hidden tab.
   func tabTitleRegions(_ region: Region) -> [(page: Tab, spans: [Span], region: Region)] {
     guard region.rows > 0 else { return [] }
-    // The comparison is listed only for scenarios that ask for it; its key always works.
+    // The Compare tab is listed only while it is open or the scenario compares protocols; its key
+    // always works.
     let all: [Tab] = Tab.allCases.filter {
       $0 != .compare || scene.tab == .compare || scene.comparesProtocols
     }
@@ -51,7 +52,7 @@ struct TabBarDrawing: ClickableDrawing {
     guard page != scene.tab else {
       return [Span(" \(page.title) ", Style(.plain, [.reverse, .bold]))]
     }
-    // The user may have given its letter another meaning.
+    // Highlight the tab's shortcut letter only if the user has not rebound that key.
     let isKey: Bool = scene.keys.action(for: .character(page.letter)) == .showTab(page)
     let key: Span = Span(String(page.letter), isKey ? Style(.key, .bold) : .label)
     guard page.title.first == page.letter else {

@@ -1,7 +1,7 @@
 internal import Cells
 internal import Simulation
 
-/// The row with the step, the time and the timeline bar.
+/// Draws the row with the branch name, the step counter and the timeline bar.
 struct TimelineRowDrawing: ClickableDrawing {
   let scene: Scene
 
@@ -10,14 +10,14 @@ struct TimelineRowDrawing: ClickableDrawing {
     return bar.contains(position) ? .moment(timelineBar(bar).step(at: position.x - bar.x)) : nil
   }
 
-  /// Where its parts are, for drawing and for clicking alike.
+  /// Lays out the row's left text, bar and right text, for both drawing and hit testing.
   func timelineRowLayout(_ region: Region) -> (left: [Span], bar: Region, right: [Span]) {
     let history = history
-    // The bar stays where it is while one moves along it.
+    // Pad the step number to a fixed width, so that the bar does not shift as the step changes.
     let end = "\(history.end)"
     let place = "\(history.step)".right(end.columns) + "/\(end)"
     let name = history.branches[history.branch].name
-    // A long name or seed leaves room for the bar.
+    // Shorten a long branch name, and the label of a long seed, to leave room for the bar.
     let nameWidth = max(min(18, region.columns / 6), 6)
     let short = name.cut(columns: nameWidth, ellipsis: text(glyphs.ellipsis))
     let word = region.columns >= 76 ? "step " : ""
@@ -38,10 +38,10 @@ struct TimelineRowDrawing: ClickableDrawing {
     return (left, rest.split(right: right.columns).rest, right)
   }
 
-  /// What a class can compare on two screens: the same digits, the same state.
+  /// A short hash of the state, which lets students check that two screens show the same state.
   private var stateHash: String { world.stateHash.short }
 
-  /// The bar of the present line.
+  /// Returns the timeline bar of the current branch.
   func timelineBar(_ region: Region) -> TimelineBar {
     TimelineBar(last: history.end, columns: region.columns)
   }
@@ -57,16 +57,16 @@ struct TimelineRowDrawing: ClickableDrawing {
       reached: history.step, here: history.step)
   }
 
-  /// Some steps of a line of time, from its fork to its end: heavy as far as one has come.
+  /// Draws the timeline of a branch over `steps`, with a heavy line up to the step `reached`.
   ///
-  /// It begins with `start` where it parts from another line.
+  /// `start` is the glyph for the point at which the branch forks from its parent.
   func drawLine(
     _ buffer: inout CellBuffer, _ region: Region, _ bar: TimelineBar, painter: TimelinePainter,
     steps: ClosedRange<Int>, start: Unicode.Scalar? = nil, reached: Int?, here: Int?
   ) {
     guard region.columns > 0 else { return }
     let first = bar.cell(of: steps.lowerBound)
-    // Where a line begins is always seen: what falls there is told in the next cell.
+    // Keep the first cell for the start symbol; marks that fall there move to the second cell.
     let least = min(first + 1, region.columns - 1)
     let last = max(bar.cell(of: steps.upperBound), least)
     let heavy = reached.map { max(bar.cell(of: $0), first) } ?? first
@@ -78,7 +78,7 @@ struct TimelineRowDrawing: ClickableDrawing {
         ? start ?? glyphs.light.teeRight : cell == last ? glyphs.light.teeLeft : lines.horizontal
       buffer[region.x + cell, region.y] = Cell(glyph, Style(cell < heavy ? .plain : .frame))
     }
-    // From the right, so that a view of two digits does not hide the mark behind it.
+    // Draw from right to left, so that a two-digit view number cannot overwrite the next mark.
     var free = last + 1
     for cell in (least...last).reversed() {
       guard let own = range(of: cell, least, bar, steps, isBranch: start != nil),
@@ -95,7 +95,8 @@ struct TimelineRowDrawing: ClickableDrawing {
     }
   }
 
-  /// The steps that a cell of a line tells of.
+  /// Returns the steps whose marks a cell shows; `firstMarkCell` also covers the steps of the cell
+  /// before it.
   private func range(
     of cell: Int, _ least: Int, _ bar: TimelineBar, _ steps: ClosedRange<Int>, isBranch: Bool
   ) -> ClosedRange<Int>? {
@@ -107,7 +108,7 @@ struct TimelineRowDrawing: ClickableDrawing {
     return upper >= lower ? lower...upper : nil
   }
 
-  /// How a mark is written.
+  /// Returns the styled symbol for a timeline mark.
   func span(_ mark: TimelineMark, room: Int = .max) -> Span {
     switch mark {
     case .here: Span(text(glyphs.here), Style(.focus))

@@ -3,11 +3,11 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// What the watched values have been, and since when.
+/// Draws the watch expressions, each with its recent values and the times at which they changed.
 struct WatchDrawing: Drawing {
   let scene: Scene
 
-  /// A row for each value; where there are fewer rows, the last one says how many are missing.
+  /// Draws one row per watch expression; if not all fit, the last row shows how many are hidden.
   func drawWatched(_ buffer: inout CellBuffer, _ region: Region) {
     let course = scene.lookups.watched
     let width = course.watchExpressions.map(\.text.columns).max() ?? 0
@@ -24,7 +24,7 @@ struct WatchDrawing: Drawing {
     }
   }
 
-  /// `1 since 13.67, 0 since 0.00`, the newest first.
+  /// Formats a value's changes, newest first, as in `1 since 13.67, 0 since 0.00`.
   func changeSpans(_ changes: [WatchHistory.Change]) -> [Span] {
     changes.prefix(12).enumerated().flatMap { place, change in
       let isNew = place == 0 && change.step == world.step && world.step > 0
@@ -36,7 +36,7 @@ struct WatchDrawing: Drawing {
     }
   }
 
-  /// The same to be read aloud.
+  /// The watch expressions and their changes as plain text, suitable for screen readers.
   var watchedLines: [String] {
     scene.lookups.watched.watchExpressions.enumerated().map { place, watchExpression in
       "\(watchExpression.text): \(changeSpans(scene.lookups.watched.past(of: place, in: history)).text)"

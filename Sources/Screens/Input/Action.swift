@@ -3,95 +3,98 @@ package import Simulation
 
 /// An action that a key or a click can trigger.
 package enum Action: Hashable, Sendable {
-  // Time
-  /// One event.
+  // Navigation in time
+  /// Steps forward or back by exactly one event.
   case forward, back
-  /// To the next event that is not housekeeping, or with -1 to the previous one.
+  /// Steps to the next event that changes protocol state, or with -1 to the previous one.
   case skip(Int)
-  /// To where the world opened, or from there to its start; to the end of what is known.
+  /// `first` goes to the step at which the scenario opened, and from there to step 0; `last` goes
+  /// to the last step.
   case first, last
-  /// To the lesson's next stop, or with -1 to the one before; without a lesson one event forward or back.
+  /// Goes to the lesson's next stop, or with -1 to the previous one; outside a lesson, steps by one
+  /// event.
   case turn(Int)
-  /// On to such a moment, or back to it.
+  /// Jumps to the next or previous occurrence of a target, such as a new view.
   case next(NavigationTarget), previous(NavigationTarget)
-  /// So many cells of the bar forward, or back.
+  /// Moves this many cells along the timeline bar; a negative count moves back.
   case scrub(Int)
-  /// Leads to the lesson's next stop; without a lesson runs or pauses.
+  /// Goes to the lesson's next stop; outside a lesson, runs or pauses.
   case advance
-  /// Back to the lesson's stop before.
+  /// Goes back to the lesson's previous stop.
   case retreat
-  /// Goes on without the command that comes next, or else lists the faults that can be taken back.
+  /// Continues without the next recorded command or, if none is next, lists the faults that can be
+  /// undone.
   case retract
-  /// The window of two branches side by side.
+  /// Opens the window that compares two branches side by side.
   case compare
-  /// The window of all kinds of moments.
+  /// Opens the menu of events to jump to.
   case places
-  /// The window of all that must never happen.
+  /// Opens the list of invariants.
   case invariants
   /// Searches for a violation of agreement.
   case search
-  /// The window of all that can be watched of the focused replica.
+  /// Opens the list of the selected replica's values that can be watched.
   case watchExpressions
-  /// A question about this moment, or the line for the answer to the one that is asked.
+  /// Asks a quiz question about the current step, or prompts for the answer to the open question.
   case ask
-  /// The list of exercises.
+  /// Opens the list of exercises.
   case exercises
-  /// The line for how many hands went up.
+  /// Prompts for the number of students who chose each answer.
   case hands
-  /// The palette, with the beginning of a note.
+  /// Opens the prompt to add a note to the current step.
   case note
   case runOrPause, runBackOrPause, runFromStart, faster, slower, nextBranch
-  // Where one looks
+  // Selection and tabs
   case focus(Int)
   case nextPane, previousPane, up, down
   case showTab(Tab)
-  /// The menu of the actions for the selection.
+  /// Opens the menu of actions for the selection.
   case actions
-  /// The Message tab, for the copy with this number.
+  /// Opens the Message tab for the message with this ID.
   case inspect(Int)
   case state
-  /// The last event and the phases of the focused replica, with their reasons.
+  /// Explains the last event and the phases that the selected replica has or has not reached.
   case why
-  // The focused replica
-  /// The menu of everything bad that can be done to it.
+  // Actions on the selected replica
+  /// Opens the menu of faults that can be injected.
   case faults
   case crash, restart, equivocate, silence, delay, fire
-  /// The administrator asks for it as a member, or without it.
+  /// Requests a reconfiguration that adds or removes the selected replica.
   case members
   // Clients
   case request, load
-  // The selected message
+  // Actions on the selected message
   case drop, deliver, hold
-  /// The same for all its copies in flight.
+  /// Drops, delivers or holds all in-flight copies of the selected message.
   case dropAll, deliverAll, holdAll
-  /// Drops all its copies, and any that are sent again.
+  /// Drops all copies of the selected message, including future retransmissions.
   case dropResent
-  /// What only one page does; its folder says how.
+  /// An action that one particular tab defines and handles.
   indirect case own(AnyTabAction)
-  // How it looks
-  /// One pane instead of all, and back.
+  // Appearance
+  /// Toggles between showing only the selected pane and showing all panes.
   case zoom
-  /// Fewer things that are larger, or more that are smaller.
+  /// Switches to the large display for projectors, or back to the normal display.
   case bigger, smaller
-  /// One line for the STATUS messages that follow one another and what answers them, or a line each.
+  /// Toggles whether consecutive STATUS messages and their responses are collapsed into one line.
   case foldStatus
-  /// The messages in flight, the next event, the state hash and the seed.
+  /// Toggles the display of the messages in flight, the next event, the state hash and the seed.
   case details
   case theme, glyphs
-  // The program
-  /// Saves what is on the screen as a picture.
+  // General actions
+  /// Saves a screenshot as SVG and as text.
   case picture
-  /// Gives the mouse back to the terminal, or takes it.
+  /// Toggles whether the program captures the mouse.
   case mouse
-  /// Begins the tour of the first steps, or leaves it.
+  /// Starts or leaves the introductory tour.
   case tour
-  /// The help, at every mark and letter.
+  /// Opens the help at the legend of symbols and abbreviations.
   case legend
   case palette, help, close, redraw, quit
 }
 
 extension Action {
-  /// Whether it acts on the copies of a message.
+  /// Whether the action applies to in-flight copies of the selected message.
   var isForCopies: Bool {
     switch self {
     case .deliver, .drop, .hold, .deliverAll, .dropAll, .holdAll, .dropResent: true
@@ -99,7 +102,7 @@ extension Action {
     }
   }
 
-  /// Whether it changes the simulation at whatever is selected.
+  /// Whether the action changes the simulation and needs a selected replica or message.
   var needsSelection: Bool {
     switch self {
     case .crash, .restart, .equivocate, .silence, .delay, .fire, .members: true
@@ -111,21 +114,21 @@ extension Action {
 /// What the event loop must do after an input, besides drawing the next frame.
 package enum UpdateEffect: Hashable, Sendable {
   case none
-  /// Draw every cell again, whatever the terminal is thought to show.
+  /// Repaint the whole screen, including cells that seem unchanged.
   case redraw
   /// Save the session in this file.
   case save(String)
   /// Export the run to this file.
   case export(String, ExportOptions)
-  /// Open the session in this file; of its lines only those before that one, if one is named.
+  /// Load the session in this file, stopping before line `toLine` if that is given.
   case load(String, toLine: Int?)
-  /// Save what is on the screen, as a picture and as text.
+  /// Save a screenshot as SVG and as text.
   case picture
-  /// Take the mouse, or give it back to the terminal.
+  /// Turn mouse capture on or off.
   case mouse(Bool)
-  /// Open this page of the language in the place of what is open.
+  /// Replace the current session with the scenario of this name or path.
   case open(String)
-  /// Start over in a world with this configuration.
+  /// Replace the current session with a new cluster of this configuration.
   case begin(Configuration)
   case quit
 }

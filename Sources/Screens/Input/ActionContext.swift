@@ -1,9 +1,10 @@
 internal import Language
 internal import Simulation
 
-/// All that a tab or a window can reach while it handles an input, besides its own state.
+/// The shared state that a tab or window can access while it handles an input.
 ///
-/// It can change the cursor, the display and the notice. For anything else it adds a ``FollowUp``.
+/// The handler can change the cursor, the display and the notice directly, and requests anything
+/// else as a ``FollowUp``.
 struct ActionContext {
   /// The shared state before the input.
   let scene: Scene
@@ -21,7 +22,8 @@ struct ActionContext {
   mutating func refuse(_ reason: String) { notice = Notice(refusal: reason) }
   mutating func request(_ followUps: FollowUp...) { self.followUps += followUps }
 
-  /// The place in a list that lies `distance` further on; at an end it stays, and a notice says so.
+  /// Returns a list index moved by `distance` and clamped to the list; if it cannot move, a notice
+  /// explains why.
   mutating func moved(_ place: Int, by distance: Int, of count: Int, _ word: String) -> Int {
     let next = min(max(place + distance, 0), count - 1)
     if next == place {
@@ -51,7 +53,7 @@ enum FollowUp {
 }
 
 extension Model {
-  /// Lets a tab change its own state, and then does what it asks for.
+  /// Runs `body` on a tab's state, and then performs the follow-ups that it requested.
   @discardableResult
   mutating func update<Owner: TabDefinition>(
     _ owner: Owner.Type, _ body: (inout Owner, inout ActionContext) -> Void
@@ -59,13 +61,16 @@ extension Model {
     withContext { body(&$0.tabs[owner], &$1) }
   }
 
-  /// With `isPlain`, the context has the scene of plain mode.
+  /// Runs `body` with a new context, then applies the context's changes and follow-ups.
+  ///
+  /// If `isPlain` is true, the context's scene is that of the plain-text mode.
   @discardableResult
   mutating func withContext(
     isPlain: Bool = false, _ body: (inout Model, inout ActionContext) -> Void
   ) -> UpdateEffect {
     let (followUps, scanned): ([FollowUp], Int)
-    // The scene is released before the history changes, or the history would be copied.
+    // This scope releases the scene before the history changes, to avoid a copy-on-write of the
+    // history.
     do {
       var context = ActionContext(
         scene: Scene(isPlain ? plain : self), cursor: cursor, display: display, notice: notice)

@@ -1,8 +1,8 @@
 package import Cells
 
-/// The keys that somebody can give another meaning, in words.
+/// The names of the keys that users can rebind.
 extension Key {
-  /// What it is called where keys are told.
+  /// The key's name in hints and help; empty for special keys other than Delete.
   var label: String {
     switch self {
     case .character(" "): "space"
@@ -14,10 +14,10 @@ extension Key {
     }
   }
 
-  /// Which keys these are.
+  /// A description of the bindable keys, for error messages.
   static let own = "one character, space, F2 to F12, or Ctrl and a letter as in Ctrl-A"
 
-  /// `x`, `space`, `F5`, `Ctrl-A`; nil for what is no such key.
+  /// Parses a key name such as `x`, `space`, `F5` or `Ctrl-A`; returns nil for any other text.
   package init?(word: String) {
     let lower = word.lowercased()
     if word.count == 1, let character = word.first, !character.isWhitespace || word == " ",
@@ -37,7 +37,7 @@ extension Key {
     }
   }
 
-  /// Why it cannot be given another meaning; nil where it can.
+  /// The reason why the key cannot be rebound; nil if it can.
   var obstacle: String? {
     switch self {
     case .character(let character) where character.isASCII && character.isNumber:
@@ -46,7 +46,7 @@ extension Key {
     case .control("c"): "Ctrl-C always quits"
     case .control("l"): "Ctrl-L always redraws the screen"
     case .control("z"): "Ctrl-Z always suspends the program"
-    // Terminals send the same for these pairs.
+    // Terminals send the same bytes for these control keys as for Backspace, Tab and Enter.
     case .control("h"): "terminals treat Ctrl-H as Backspace"
     case .control("i"): "terminals treat Ctrl-I as Tab"
     case .control("j"), .control("m"): "terminals treat \(label) as Enter"

@@ -2,14 +2,14 @@ package import Cells
 
 /// The key bindings in effect: the key table with the user's own bindings applied.
 package struct KeyMap: Sendable {
-  /// Every key as the manual has it.
+  /// The default key bindings.
   package static let standard = KeyMap(KeyTable.table)
 
-  /// What each key does, in the order in which the help tells it.
+  /// All bindings, in the order in which the help lists them.
   package private(set) var table: [KeyBinding]
   private var actions: [Key: Action] = [:]
   private var pageActions: [Tab: [Key: Action]] = [:]
-  /// Somebody's own keys, and the key of the table that each of them stands for.
+  /// Maps each key that the user has bound to the default key with the same action.
   private var standing: [Key: Key] = [:]
 
   init(_ table: [KeyBinding]) {
@@ -30,7 +30,7 @@ package struct KeyMap: Sendable {
     }
   }
 
-  /// What a key does on a page.
+  /// Returns the action of a key on a tab.
   package func action(for key: Key, on page: Tab = .cluster) -> Action? {
     if case .character(let digit) = key, digit.isASCII, let number = digit.wholeNumberValue {
       return .focus(number)
@@ -38,25 +38,27 @@ package struct KeyMap: Sendable {
     return pageActions[page]?[key] ?? actions[key]
   }
 
-  /// The entry that tells of an action.
+  /// Returns the first binding for an action.
   func entry(_ action: Action) -> KeyBinding? { table.first { $0.action == action } }
 
-  /// The key of the table that somebody's own key stands for, since windows know no others; else the key itself.
+  /// Translates a user-bound key to its default equivalent, because windows handle only the default
+  /// keys.
   func standard(_ key: Key) -> Key { standing[key] ?? key }
 
-  /// Whether all keys are as in the table.
+  /// Whether the user has not rebound any key.
   var isStandard: Bool { standing.isEmpty }
 }
 
-// MARK: - Keys of one's own
+// MARK: - Custom bindings
 
 extension KeyMap {
   /// The actions that keys can be bound to, by name, in the order of the table.
   static let bindableActions = KeyTable.table.compactMap(\.name)
 
-  /// Has a key do, from now on, what the first key of an entry does, wherever that does something.
+  /// Makes `key` act like the first default key of the named binding, wherever that default key has
+  /// an action.
   ///
-  /// What only one page knows stays on that page.
+  /// A binding that belongs to one tab affects only that tab.
   mutating func bind(_ key: Key, to name: String) {
     guard let entry = KeyTable.table.first(where: { $0.name == name }),
       let model = entry.keys.first,
@@ -71,18 +73,18 @@ extension KeyMap {
         table[index].remove(key)
       }
     }
-    // In a window, a key for single events moves like the arrow of its direction.
+    // In a window, a key bound to stepping forward or back acts like the right or left arrow.
     standing[key] = entry.action == .forward ? .right : entry.action == .back ? .left : model
     settle()
   }
 
-  /// What had only this key, and has none now, as it stands in the table.
+  /// Returns the non-optional default bindings that used `key` and have no key left.
   func bindingsLeftWithoutKey(of key: Key) -> [KeyBinding] {
     zip(KeyTable.table, table).filter { !$0.isOptional && $0.keys.contains(key) && $1.keys.isEmpty }
       .map(\.0)
   }
 
-  /// A key that does nothing yet; where it can be, the same letter in the other case.
+  /// Returns an unbound letter key, preferring the same letter as `key` in the other case.
   func freeKey(like key: Key) -> Key? {
     var letters = Array("AZEYUIOPDFGHJKXWBN")
     if case .character(let letter) = key {
@@ -94,9 +96,11 @@ extension KeyMap {
 }
 
 extension KeyBinding {
-  /// What the settings file calls it: the words of its hint, behind the page that alone knows it.
+  /// The binding's name in the settings file: usually its hyphenated hint, prefixed by the tab for
+  /// a tab's own keys.
   ///
-  /// The digits have no name, nor has what a page does with the keys of its list: those go with the keys they are.
+  /// It is nil for the digits and for a tab's list navigation keys, which cannot be rebound
+  /// separately.
   package var name: String? {
     if let releasedName { return releasedName }
     let words = hint.lowercased().replacing("/", with: " ").split(separator: " ")
@@ -117,10 +121,10 @@ extension KeyBinding {
     }
   }
 
-  /// The key that is told where there is room for one.
+  /// The label of the binding's first key, for places that show only one key.
   var firstLabel: String { label.split(separator: " ").first.map(String.init) ?? "" }
 
-  /// One more key, which is told before the others.
+  /// Adds a key as the binding's first key.
   fileprivate mutating func add(_ key: Key) {
     remove(key)
     let names = keys.isEmpty ? [] : [label]
@@ -136,9 +140,10 @@ extension KeyBinding {
   }
 }
 
-/// What is said of keys, for somebody who has given some of them away.
+/// Adapts the key names in messages to the user's bindings.
 extension KeyMap {
-  /// A sentence with the keys that do now what those of the table did: `press n to send a new request`.
+  /// Replaces default key names with the user's keys in a text such as `press n to send a new
+  /// request`.
   func translated(_ text: String) -> String {
     let renamed = self.renamed
     guard !renamed.isEmpty else { return text }
@@ -152,7 +157,8 @@ extension KeyMap {
         continue
       }
       let before = index == 0 ? "" : words[index - 1]
-      // A letter that stands elsewhere is a name, like that of a number.
+      // Treat a word as a key only at the start of a clause or after a word such as "press";
+      // elsewhere `n` may be a variable.
       guard before.isEmpty || ";:,(".contains(before.last ?? " ") || Self.leading.contains(before)
       else { continue }
       let key =
@@ -170,13 +176,14 @@ extension KeyMap {
   /// The words that precede the name of a key in a sentence.
   private static let leading = ["Press", "press", "(press", "then", "Then"]
 
-  /// What the keys that do something else now are called in sentences, and what does that in their place.
+  /// Maps the label of each default key that has been rebound to the label of the key that performs
+  /// its action.
   private var renamed: [String: String] {
     guard !isStandard else { return [:] }
     var renamed: [String: String] = [:]
     for (standard, own) in zip(KeyTable.table, table) where standard.group.tab == nil {
       guard let key = standard.keys.first, !own.keys.contains(key), !own.keys.isEmpty,
-        // That is a word, too.
+        // Never replace "a", which is also an English word.
         standard.firstLabel != "a"
       else { continue }
       renamed[standard.firstLabel] = own.firstLabel

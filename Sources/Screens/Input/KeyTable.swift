@@ -5,18 +5,18 @@ internal import Simulation
 /// One entry of the key table; the footer, the help, the command palette and key handling are all
 /// derived from it.
 package struct KeyBinding: Hashable, Sendable {
-  /// The chapters of the help.
+  /// A section of the key help.
   package enum Group: Hashable, Sendable, CaseIterable {
     case time, replica, message, look
-    /// The keys that mean this on one page alone.
+    /// The bindings that apply only on one tab.
     case tab(Tab)
     case program
 
-    /// All of them, in order.
+    /// All groups, in the order of the help.
     package static let allCases: [Group] =
       [.time, .replica, .message, .look] + Tab.allCases.map(Group.tab) + [.program]
 
-    /// The heading.
+    /// The group's heading in the help.
     package var title: String {
       switch self {
       case .time: "Running and stepping"
@@ -28,29 +28,33 @@ package struct KeyBinding: Hashable, Sendable {
       }
     }
 
-    /// The page on which the keys of the chapter mean this; nil for those that mean it everywhere.
+    /// The tab to which the group's bindings are limited; nil for global bindings.
     var tab: Tab? { if case .tab(let page) = self { page } else { nil } }
   }
 
   package internal(set) var keys: [Key]
   package let action: Action
-  /// What the keys are called.
+  /// The names of the keys for display, separated by spaces.
   package internal(set) var label: String
   /// A word or two for the footer.
   package let hint: String
-  /// What it does, and its command does.
+  /// A description of the action, valid for both the key and its equivalent command.
   package let effect: String
-  /// What is true of the keys alone.
+  /// An extra remark that applies only to the key, not to the command, such as "press again to
+  /// stop".
   package let aside: String?
   package let group: Group
-  /// The command of the language that does the same, as a pattern.
+  /// The equivalent command, in which `R0` and `#1` stand for the selected replica and message.
   package let command: String?
-  /// The lower, the earlier it gets a place in the footer; nil never.
+  /// The priority for a hint in the footer, lowest first; nil if the binding normally has no hint
+  /// there.
   package let rank: Int?
-  /// A user's own binding may take its last key without a warning, so that older settings files stay valid.
+  /// Whether the user may rebind this binding's last key without a warning, which keeps older
+  /// settings files valid.
   private(set) var isOptional: Bool = false
 
-  /// The name in the settings file, where a release has used one that does not follow from the hint.
+  /// An explicit settings-file name, kept for compatibility where it differs from the name derived
+  /// from the hint.
   private(set) var releasedName: String?
 
   func named(_ name: String) -> KeyBinding {
@@ -261,7 +265,7 @@ package enum KeyTable {
   ]
 }
 
-/// The keys of time: every verb forward with its twin backward.
+/// The bindings that move forwards and backwards in time.
 extension KeyTable {
   static let time = [
     KeyBinding(
