@@ -11,7 +11,7 @@ extension RealProgram {
   @Suite struct `The Start tab in a terminal` {
     @Test
     func
-      `a demo from the menu, once more from its start, and a world of seven; each has its journal`()
+      `opening a demo, restarting it and creating a cluster each start a new journal`()
       async throws
     {
       let twin = try await MirroredTerminal.started(

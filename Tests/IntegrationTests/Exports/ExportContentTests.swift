@@ -277,7 +277,7 @@ import Testing
 
   @Test
   func
-    `a rejected forgery is the conflicting request, and an exercise does not give away its solution`()
+    `an export marks the forgery as the conflict, and omits an exercise's solution`()
     throws
   {
     let forged = try ExportedRun(

@@ -103,7 +103,7 @@ import Testing
 
   @Test
   func
-    `the window of the state marks what is new in it, the window of reasons the cell that has moved`()
+    `the State and Why windows highlight the values that just changed`()
     throws
   {
     var driver = try GoldenState.request.driver()

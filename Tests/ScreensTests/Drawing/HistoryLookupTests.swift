@@ -8,7 +8,7 @@ import Testing
 
 @Suite
 struct
-  `What a page must know of a long history is found out little by little, and is then all there is`
+  `Incremental search of a long history`
 {
   private func driver() throws -> ScreenDriver {
     var driver = try ScreenDriver()
@@ -31,7 +31,7 @@ struct
 
   @Test(arguments: ["Q", "V"] as [Character])
   func
-    `a key never waits for a long history; what was found by then is told, and the ticks find the rest`(
+    `a long history is searched in slices, with progress shown and keys still working`(
       _ letter: Character
     ) throws
   {

@@ -43,7 +43,7 @@ import Testing
 
   @Test(arguments: [4, 7, 13])
   func
-    `the header, the cards of those concerned and their lanes tell of faults exactly while there are any`(
+    `the header, cards and lanes show a link fault or timeout exactly while it applies`(
       _ count: Int
     ) throws
   {

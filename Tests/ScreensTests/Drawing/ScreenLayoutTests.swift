@@ -11,7 +11,7 @@ import Testing
 @Suite struct `Screen layout for every tab, size and simulation state` {
   @Test(arguments: [4, 6, 13, 16])
   func
-    `every page at every size over random worlds: no trap, no overlap, nothing cut that must be seen`(
+    `every tab has a valid layout at random sizes in random simulations`(
       _ count: Int
     ) throws
   {

@@ -7,7 +7,7 @@ import Testing
 @Suite struct `The timeline row and its bar` {
   @Test
   func
-    `with details, step, branch, state hash and seed are on screen at every size, on every page, under every window`()
+    `with details on, the timeline row always shows step, branch, state hash and seed`()
     throws
   {
     var driver = try GoldenState.changing.driver()

@@ -119,7 +119,7 @@ import Testing
 
   @Test
   func
-    `a primary that sends and hears nothing goes on proposing, and its COMMIT is not missed`()
+    `backups commit without a primary that receives none of their messages`()
     throws
   {
     var testCluster = TestCluster()

@@ -25,7 +25,7 @@ import Testing
 
   @Test(arguments: stories.indices)
   func
-    `at every moment each card has as many ticks as numbers are executed above h, and the tally of CHECKPOINTs`(
+    `each card's watermark bar and CHECKPOINT tally match the replica's state`(
       _ index: Int
     ) throws
   {

@@ -130,7 +130,7 @@ import Testing
 
   @Test(arguments: ["omit-in-new-view", "thin-new-view"])
   func
-    `a NEW-VIEW that was refused stays refused on the page View change, however often it comes again`(
+    `the View change tab keeps showing a NEW-VIEW as rejected when it is resent`(
       _ word: String
     ) throws
   {

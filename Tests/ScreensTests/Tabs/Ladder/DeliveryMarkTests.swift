@@ -20,7 +20,7 @@ import Testing
 
   @Test(arguments: stories.indices)
   func
-    `a vote has the same mark in the log of its recipient, on the ladder and on the page Quorums`(
+    `a vote has the same mark in its recipient's log and on the Ladder and Quorums tabs`(
       _ index: Int
     ) throws
   {

@@ -47,7 +47,7 @@ import Testing
 
   @Test(arguments: [1, 2, 3] as [UInt64])
   func
-    `every copy of every message stands on one rung, from the newest to the first, with what became of it`(
+    `the ladder shows each message copy on exactly one row, with its delivery status`(
       seed: UInt64
     ) throws
   {

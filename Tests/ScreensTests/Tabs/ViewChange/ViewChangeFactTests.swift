@@ -9,7 +9,7 @@ import Testing
 @Suite struct `The View change tab agrees with the simulation` {
   @Test(arguments: [4, 7])
   func
-    `who has received, kept, lost and refused which VIEW-CHANGE is as the replicas and links have it`(
+    `each VIEW-CHANGE's recorded delivery status matches the replicas and the network`(
       _ replicas: Int
     ) throws
   {
