@@ -13,7 +13,7 @@ package struct Cell: Hashable, Sendable {
   }
 
   /// The maximum number of Unicode scalars in one cell.
-  static let most = 5
+  static let maxScalars = 5
 
   /// The first three scalars, 21 bits each from the lowest bit; unused slots are 0.
   private let low: UInt64
@@ -34,15 +34,15 @@ package struct Cell: Hashable, Sendable {
 
   /// Creates a cell from the first five of these scalars.
   init(
-    _ scalars: some Sequence<Unicode.Scalar>, _ part: Part, isDisputed: Bool, _ style: Style
+    _ scalars: some Sequence<Unicode.Scalar>, _ part: Part, hasAmbiguousWidth: Bool, _ style: Style
   ) {
     var (low, high): (UInt64, UInt64) = (0, 0)
-    for (place, scalar) in scalars.prefix(Self.most).enumerated() {
+    for (index, scalar) in scalars.prefix(Self.maxScalars).enumerated() {
       let value = UInt64(scalar.value)
-      if place < 3 { low |= value << (21 * place) } else { high |= value << (21 * (place - 3)) }
+      if index < 3 { low |= value << (21 * index) } else { high |= value << (21 * (index - 3)) }
     }
     self.low = low
-    self.high = high | part.rawValue << 42 | (isDisputed ? 1 : 0) << 44 | style.bits << 48
+    self.high = high | part.rawValue << 42 | (hasAmbiguousWidth ? 1 : 0) << 44 | style.bits << 48
   }
 
   /// A space in the plain style.
@@ -59,8 +59,8 @@ package struct Cell: Hashable, Sendable {
   }
 
   /// The scalar at an index from 0 to 4; nil if the cell has fewer scalars.
-  package subscript(place: Int) -> Unicode.Scalar? {
-    let value = place < 3 ? low >> (21 * place) : high >> (21 * (place - 3))
+  package subscript(index: Int) -> Unicode.Scalar? {
+    let value = index < 3 ? low >> (21 * index) : high >> (21 * (index - 3))
     let scalar = UInt32(value & 0x1F_FFFF)
     return scalar == 0 ? nil : Unicode.Scalar(scalar)
   }
@@ -75,7 +75,7 @@ package struct Cell: Hashable, Sendable {
 
   /// Whether terminals disagree on the character's width; ``CellBuffer/portable`` replaces such
   /// characters.
-  package var isDisputed: Bool { high >> 44 & 1 == 1 }
+  package var hasAmbiguousWidth: Bool { high >> 44 & 1 == 1 }
 
   /// Whether the cell holds just a space, in any style.
   package var isBlank: Bool { low == 0x20 && high & (1 << 48 - 1) == 0 }
@@ -88,17 +88,17 @@ package struct Cell: Hashable, Sendable {
 
   /// Appends the cell's scalars to a string.
   package func write(to text: inout String.UnicodeScalarView) {
-    var place = 0
-    while place < Self.most, let scalar = self[place] {
+    var index = 0
+    while index < Self.maxScalars, let scalar = self[index] {
       text.append(scalar)
-      place += 1
+      index += 1
     }
   }
 
   /// Appends the cell's text as UTF-8 bytes.
   func write(to bytes: inout [UInt8]) {
-    for place in 0..<Self.most {
-      guard let scalar = self[place] else { return }
+    for index in 0..<Self.maxScalars {
+      guard let scalar = self[index] else { return }
       UTF8.encode(scalar) { bytes.append($0) }
     }
   }

@@ -5,11 +5,11 @@ extension CellBuffer {
   /// its digit, an emoji sequence its first emoji, and decomposed Hangul question marks.
   package var portable: CellBuffer {
     var buffer = self
-    for index in cells.indices where cells[index].isDisputed {
+    for index in cells.indices where cells[index].hasAmbiguousWidth {
       switch cells[index].part {
-      case .whole: buffer.cells[index] = cells[index].agreed
+      case .whole: buffer.cells[index] = cells[index].portableCell
       case .left:
-        (buffer.cells[index], buffer.cells[index + 1]) = cells[index].agreedHalves
+        (buffer.cells[index], buffer.cells[index + 1]) = cells[index].portableHalves
       case .right: break
       }
     }
@@ -18,7 +18,7 @@ extension CellBuffer {
 }
 
 extension Cell {
-  private var scalars: [Unicode.Scalar] { (0..<Self.most).compactMap { self[$0] } }
+  private var scalars: [Unicode.Scalar] { (0..<Self.maxScalars).compactMap { self[$0] } }
 
   /// The cell's visible combining marks, without the keycap mark.
   private var marks: [Unicode.Scalar] {
@@ -27,12 +27,12 @@ extension Cell {
     }
   }
 
-  fileprivate var agreed: Cell {
+  fileprivate var portableCell: Cell {
     glyph.width == .one
-      ? Cell([glyph] + marks, .whole, isDisputed: false, style) : Cell(whole: "?", style)
+      ? Cell([glyph] + marks, .whole, hasAmbiguousWidth: false, style) : Cell(whole: "?", style)
   }
 
-  fileprivate var agreedHalves: (Cell, Cell) {
+  fileprivate var portableHalves: (Cell, Cell) {
     if glyph.isRegionalIndicator {
       func letter(_ indicator: Unicode.Scalar?) -> Cell {
         let letter = indicator.flatMap { Unicode.Scalar($0.value - 0x1F1E6 + 0x41) }
@@ -44,7 +44,7 @@ extension Cell {
     if glyph.joinsNeighbours || scalars.contains(where: \.isJoiningJamo) {
       return (Cell(whole: "?", style), Cell(whole: "?", style))
     }
-    let letter = Grapheme(wide: [glyph] + marks, isDisputed: false, style)
-    return (letter.left, letter.right ?? Cell(whole: " ", style))
+    let grapheme = Grapheme(wide: [glyph] + marks, hasAmbiguousWidth: false, style)
+    return (grapheme.left, grapheme.right ?? Cell(whole: " ", style))
   }
 }

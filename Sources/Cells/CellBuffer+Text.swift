@@ -31,15 +31,17 @@ extension CellBuffer {
   package mutating func put(
     _ spans: [Span], at position: Position, maxWidth: Int = .max, ellipsis: Unicode.Scalar? = nil
   ) -> Int {
-    let room = min(max(maxWidth, 0), max(size.columns - position.x, 0))
+    let availableWidth = min(max(maxWidth, 0), max(size.columns - position.x, 0))
     var used = 0
     for span in spans {
       for grapheme in Graphemes(span.text, span.style) {
-        guard used + grapheme.columns <= room else {
+        guard used + grapheme.columns <= availableWidth else {
           // A wide character can leave one column free.
-          if used < room { self[position.x + used, position.y] = Cell(" ", span.style) }
-          if let ellipsis, room > 0 { end(with: ellipsis, position.x + room - 1, position.y) }
-          return room
+          if used < availableWidth { self[position.x + used, position.y] = Cell(" ", span.style) }
+          if let ellipsis, availableWidth > 0 {
+            end(with: ellipsis, position.x + availableWidth - 1, position.y)
+          }
+          return availableWidth
         }
         write(grapheme, position.x + used, position.y)
         used += grapheme.columns

@@ -25,7 +25,7 @@ package struct CellBuffer: Hashable, Sendable {
     set {
       guard contains(x, y) else { return }
       let index = y * size.columns + x
-      if cells[index].part != .whole { cut(x..<x + 1, y) }
+      if cells[index].part != .whole { blankStraddlingCharacters(x..<x + 1, y) }
       cells[index] = newValue.part == .whole ? newValue : Cell(" ", newValue.style)
     }
   }
@@ -50,14 +50,14 @@ package struct CellBuffer: Hashable, Sendable {
       for x in x...x + 1 { self[x, y] = Cell(" ", right.style) }
       return
     }
-    cut(x..<x + 2, y)
+    blankStraddlingCharacters(x..<x + 2, y)
     cells[y * size.columns + x] = grapheme.left
     cells[y * size.columns + x + 1] = right
   }
 
   /// Blanks any wide character that straddles either end of a range of columns that is about to be
   /// overwritten.
-  private mutating func cut(_ columns: Range<Int>, _ y: Int) {
+  private mutating func blankStraddlingCharacters(_ columns: Range<Int>, _ y: Int) {
     let row = y * size.columns
     for x in [columns.lowerBound, columns.upperBound]
     where x > 0 && x < size.columns && cells[row + x].isRightHalf {
@@ -76,7 +76,7 @@ extension CellBuffer {
     guard !visible.isEmpty else { return }
     let cell = cell.part == .whole ? cell : Cell(" ", cell.style)
     for y in visible.y..<visible.endY {
-      cut(visible.x..<visible.endX, y)
+      blankStraddlingCharacters(visible.x..<visible.endX, y)
       for x in visible.x..<visible.endX { cells[y * size.columns + x] = cell }
     }
   }

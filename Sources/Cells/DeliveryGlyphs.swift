@@ -4,7 +4,7 @@
 /// Each symbol has its own shape, so that nothing depends on colour.
 package struct DeliveryGlyphs: Hashable, Sendable {
   /// The message arrived and was counted.
-  package var counts: Unicode.Scalar
+  package var counted: Unicode.Scalar
   /// The message arrived and was stored, but does not count at present.
   package var kept: Unicode.Scalar
   /// The message arrived too late to matter, or contained nothing new.
@@ -18,8 +18,8 @@ package struct DeliveryGlyphs: Hashable, Sendable {
   /// The message is being held back on its link.
   package var held: Unicode.Scalar
   /// The arrowhead of a message in flight to the right.
-  package var comingRight: Unicode.Scalar
-  package var comingLeft: Unicode.Scalar
+  package var inFlightRight: Unicode.Scalar
+  package var inFlightLeft: Unicode.Scalar
   /// The current position of a message in flight along its arrow.
   package var travelling: Unicode.Scalar
   /// The message's delivery status has not been looked up yet.
@@ -33,13 +33,15 @@ package struct DeliveryGlyphs: Hashable, Sendable {
   package var overtakenLeft: Unicode.Scalar
 
   static let unicode = DeliveryGlyphs(
-    counts: "✓", kept: "○", late: "≡", refused: "✗", lost: "⊘", withheld: "◇", held: "■",
-    comingRight: "►", comingLeft: "◄", travelling: "•", unknown: "?", copied: "◎", copiedPath: "═",
+    counted: "✓", kept: "○", late: "≡", refused: "✗", lost: "⊘", withheld: "◇", held: "■",
+    inFlightRight: "►", inFlightLeft: "◄", travelling: "•", unknown: "?", copied: "◎",
+    copiedPath: "═",
     overtakenRight: "»", overtakenLeft: "«")
 
   static let ascii = DeliveryGlyphs(
-    counts: "+", kept: "o", late: "\"", refused: "x", lost: "/", withheld: "_", held: "%",
-    comingRight: ">", comingLeft: "<", travelling: ":", unknown: "?", copied: "&", copiedPath: "=",
+    counted: "+", kept: "o", late: "\"", refused: "x", lost: "/", withheld: "_", held: "%",
+    inFlightRight: ">", inFlightLeft: "<", travelling: ":", unknown: "?", copied: "&",
+    copiedPath: "=",
     overtakenRight: "^", overtakenLeft: "^")
 }
 

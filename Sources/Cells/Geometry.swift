@@ -1,9 +1,11 @@
 /// The maximum magnitude of a coordinate or a length.
 ///
 /// All values are clamped to it, so that sums and products of coordinates never overflow.
-let reach = 1 << 20
+let coordinateLimit = 1 << 20
 
-func clamped(_ value: Int, from lowest: Int = -reach) -> Int { min(max(value, lowest), reach) }
+func clamped(_ value: Int, from lowest: Int = -coordinateLimit) -> Int {
+  min(max(value, lowest), coordinateLimit)
+}
 
 /// Width and height in cells; neither is ever negative.
 package struct Size: Hashable, Sendable {

@@ -20,11 +20,11 @@ package struct LineGlyphs: Hashable, Sendable {
 
   /// Creates a set from nine characters, in the order in which the properties are declared.
   private init(_ pieces: StaticString) {
-    let all = Array(pieces.description.unicodeScalars)
-    precondition(all.count == 9, "a set of line pieces has 9, not \(all.count)")
-    (horizontal, vertical) = (all[0], all[1])
-    (topLeft, topRight, bottomLeft, bottomRight) = (all[2], all[3], all[4], all[5])
-    (teeRight, teeLeft, teeDown) = (all[6], all[7], all[8])
+    let scalars = Array(pieces.description.unicodeScalars)
+    precondition(scalars.count == 9, "a set of line pieces has 9, not \(scalars.count)")
+    (horizontal, vertical) = (scalars[0], scalars[1])
+    (topLeft, topRight, bottomLeft, bottomRight) = (scalars[2], scalars[3], scalars[4], scalars[5])
+    (teeRight, teeLeft, teeDown) = (scalars[6], scalars[7], scalars[8])
   }
 }
 
@@ -76,9 +76,9 @@ package struct Glyphs: Hashable, Sendable {
   package var arrowLeft: Unicode.Scalar
   /// Marks a sent message in a log.
   package var sent: Unicode.Scalar { isASCII ? ">" : "→" }
-  package var got: Unicode.Scalar { isASCII ? "<" : "←" }
+  package var incoming: Unicode.Scalar { isASCII ? "<" : "←" }
   /// One unit of the bar that shows a timer's remaining time.
-  package var time: Unicode.Scalar { isASCII ? "#" : "■" }
+  package var timerBar: Unicode.Scalar { isASCII ? "#" : "■" }
   package var arrowUp: Unicode.Scalar
   package var arrowDown: Unicode.Scalar
   /// Marks a message that is held on a link until it is released.
@@ -93,7 +93,7 @@ package struct Glyphs: Hashable, Sendable {
   package var running: Unicode.Scalar
   package var paused: Unicode.Scalar
   /// Marks the current step, or the position being viewed.
-  package var here: Unicode.Scalar
+  package var currentPosition: Unicode.Scalar
   /// A bullet that marks an event in the sequence diagram, or a changed setting.
   package var mark: Unicode.Scalar
 
@@ -123,7 +123,7 @@ extension Glyphs {
     primary: "★", crashed: "✗", faulty: "◆",
     arrowRight: "►", arrowLeft: "◄", arrowUp: "▲", arrowDown: "▼",
     held: "■", dashed: "╌", dashedDown: "┆",
-    running: "►", paused: "■", here: "●", mark: "•",
+    running: "►", paused: "■", currentPosition: "●", mark: "•",
     differs: "≠",
     ellipsis: "…", cursor: "█", margin: "▌", full: "█", shade: "░", tick: "▐")
 
@@ -134,7 +134,7 @@ extension Glyphs {
     primary: "*", crashed: "x", faulty: "!",
     arrowRight: ">", arrowLeft: "<", arrowUp: "^", arrowDown: "v",
     held: "%", dashed: "~", dashedDown: ":",
-    running: ">", paused: "#", here: "@", mark: ",",
+    running: ">", paused: "#", currentPosition: "@", mark: ",",
     differs: "!",
     ellipsis: "~", cursor: "_", margin: "|", full: "#", shade: ".", tick: "#")
 }

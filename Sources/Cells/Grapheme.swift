@@ -11,18 +11,19 @@ struct Grapheme {
     switch scalar.width {
     case .one: self.init(whole: Cell(whole: scalar, style))
     case .none: self.init(whole: Cell(whole: "?", style))
-    case .disputed:
-      self.init(whole: Cell(CollectionOfOne(scalar), .whole, isDisputed: true, style))
+    case .ambiguous:
+      self.init(whole: Cell(CollectionOfOne(scalar), .whole, hasAmbiguousWidth: true, style))
     case .two:
-      self.init(wide: CollectionOfOne(scalar), isDisputed: scalar.joinsNeighbours, style)
+      self.init(wide: CollectionOfOne(scalar), hasAmbiguousWidth: scalar.joinsNeighbours, style)
     }
   }
 
   init(whole cell: Cell) { (left, right) = (cell, nil) }
 
-  init(wide scalars: some Collection<Unicode.Scalar>, isDisputed: Bool, _ style: Style) {
-    left = Cell(scalars, .left, isDisputed: isDisputed, style)
-    right = Cell(scalars.dropFirst(Cell.most), .right, isDisputed: isDisputed, style)
+  init(wide scalars: some Collection<Unicode.Scalar>, hasAmbiguousWidth: Bool, _ style: Style) {
+    left = Cell(scalars, .left, hasAmbiguousWidth: hasAmbiguousWidth, style)
+    right = Cell(
+      scalars.dropFirst(Cell.maxScalars), .right, hasAmbiguousWidth: hasAmbiguousWidth, style)
   }
 }
 
@@ -36,69 +37,71 @@ struct Graphemes: Sequence, IteratorProtocol {
   /// The UTF-8 offset of the next grapheme.
   private var offset = 0
   /// The scalar at `offset`; nil at the end of the text.
-  private var ahead: Unicode.Scalar?
-  private var isAlone = true
+  private var lookahead: Unicode.Scalar?
+  private var lookaheadStandsAlone = true
 
   init(_ text: String, _ style: Style = .plain) {
     (self.text, self.style) = (text, style)
     scalars = text.unicodeScalars.makeIterator()
-    look()
+    readLookahead()
   }
 
   /// The string index of the next grapheme.
   var index: String.Index { text.utf8.index(text.startIndex, offsetBy: offset) }
 
   mutating func next() -> Grapheme? {
-    guard let first = ahead else { return nil }
-    let (wasAlone, start) = (isAlone, offset)
+    guard let first = lookahead else { return nil }
+    let (firstStandsAlone, start) = (lookaheadStandsAlone, offset)
     advance(over: first)
-    guard let second = ahead, !(wasAlone && isAlone) else { return Grapheme(first, style) }
-    if first.properties.isEmoji, second.value >= 0x300, let picture = picture(from: start) {
-      return picture
+    guard let second = lookahead, !(firstStandsAlone && lookaheadStandsAlone) else {
+      return Grapheme(first, style)
+    }
+    if first.properties.isEmoji, second.value >= 0x300, let emoji = emojiSequence(from: start) {
+      return emoji
     }
     let width = first.width
     guard width != .none else { return Grapheme(first, style) }
     let isSyllable = width == .two && second.isJoiningJamo
     guard isSyllable || second.isMark else { return Grapheme(first, style) }
-    return marked(first, width, isSyllable: isSyllable)
+    return combiningSequence(first, width, isSyllable: isSyllable)
   }
 
   private mutating func advance(over scalar: Unicode.Scalar) {
     offset += UTF8.width(scalar)
-    look()
+    readLookahead()
   }
 
-  private mutating func look() {
-    ahead = scalars.next()
-    isAlone = ahead?.standsAlone ?? true
+  private mutating func readLookahead() {
+    lookahead = scalars.next()
+    lookaheadStandsAlone = lookahead?.standsAlone ?? true
   }
 
   /// Reads a multi-scalar emoji at the UTF-8 offset `start`, or returns nil if there is none.
-  private mutating func picture(from start: Int) -> Grapheme? {
+  private mutating func emojiSequence(from start: Int) -> Grapheme? {
     let start = text.utf8.index(text.startIndex, offsetBy: start)
     let emoji = text.unicodeScalars[start..<text.index(after: start)]
-    guard emoji.dropFirst().contains(where: \.makesPicture) else { return nil }
+    guard emoji.dropFirst().contains(where: \.extendsEmoji) else { return nil }
     for scalar in emoji.dropFirst() { advance(over: scalar) }
-    var kept = Array(emoji.prefix(2 * Cell.most))
+    var kept = Array(emoji.prefix(2 * Cell.maxScalars))
     while kept.count > 1, kept.last == "\u{200D}" { kept.removeLast() }
-    return Grapheme(wide: kept, isDisputed: true, style)
+    return Grapheme(wide: kept, hasAmbiguousWidth: true, style)
   }
 
   /// Reads the combining marks or Hangul jamo that follow `first`, and returns the combined
   /// grapheme.
-  private mutating func marked(
+  private mutating func combiningSequence(
     _ first: Unicode.Scalar, _ width: Unicode.Scalar.Width, isSyllable: Bool
   ) -> Grapheme {
     var scalars = [first]
-    while let mark = ahead, mark.isMark || isSyllable && mark.isJoiningJamo {
-      if scalars.count < Cell.most { scalars.append(mark) }
+    while let mark = lookahead, mark.isMark || isSyllable && mark.isJoiningJamo {
+      if scalars.count < Cell.maxScalars { scalars.append(mark) }
       advance(over: mark)
     }
-    let isDisputed =
-      width == .disputed || isSyllable
+    let hasAmbiguousWidth =
+      width == .ambiguous || isSyllable
       || scalars.contains(where: \.properties.isDefaultIgnorableCodePoint)
-    if width == .two { return Grapheme(wide: scalars, isDisputed: isDisputed, style) }
-    return Grapheme(whole: Cell(scalars, .whole, isDisputed: isDisputed, style))
+    if width == .two { return Grapheme(wide: scalars, hasAmbiguousWidth: hasAmbiguousWidth, style) }
+    return Grapheme(whole: Cell(scalars, .whole, hasAmbiguousWidth: hasAmbiguousWidth, style))
   }
 }
 
@@ -123,8 +126,10 @@ extension String {
   /// The end of the text, as much as fits into a number of columns.
   package func suffix(columns: Int) -> String {
     var graphemes = Graphemes(self)
-    var left = self.columns
-    while left > columns, let first = graphemes.next() { left -= first.columns }
+    var remainingColumns = self.columns
+    while remainingColumns > columns, let first = graphemes.next() {
+      remainingColumns -= first.columns
+    }
     return String(self[graphemes.index...])
   }
 

@@ -14,7 +14,7 @@ package enum Input: Hashable, Sendable {
   case quit(QuitReason)
 
   /// The maximum size of a paste; the rest is dropped.
-  package static let longestPaste: Int = 1_000_000
+  package static let maxPasteBytes: Int = 1_000_000
 }
 
 /// A key, or keys pressed together.

@@ -19,16 +19,17 @@ package struct LabelPlacer: Sendable {
   ///   - lead: The preferred fraction of the label to the left of the cell.
   /// - Returns: The label's region, or nil if there is no free position.
   package mutating func claim(width: Int, over cell: Position, lead: Double) -> Region? {
-    let wanted: Int = Int((Double(width - 1) * lead).rounded())
+    let preferredOffset: Int = Int((Double(width - 1) * lead).rounded())
     let blocked: [Region] = taken.filter { ($0.y..<$0.endY).contains(cell.y) }
     guard !blocked.contains(where: { $0.contains(cell) }) else { return nil }
-    for offset in (0..<width).sorted(by: { abs($0 - wanted) < abs($1 - wanted) }) {
-      let place: Region = Region(x: cell.x - offset, y: cell.y, columns: width, rows: 1)
-      guard place.intersection(region) == place,
-        blocked.allSatisfy({ $0.intersection(place).isEmpty })
+    for offset in (0..<width).sorted(by: { abs($0 - preferredOffset) < abs($1 - preferredOffset) })
+    {
+      let candidate: Region = Region(x: cell.x - offset, y: cell.y, columns: width, rows: 1)
+      guard candidate.intersection(region) == candidate,
+        blocked.allSatisfy({ $0.intersection(candidate).isEmpty })
       else { continue }
-      taken.append(Region(x: place.x - gap, y: place.y, columns: width + 2 * gap, rows: 1))
-      return place
+      taken.append(Region(x: candidate.x - gap, y: candidate.y, columns: width + 2 * gap, rows: 1))
+      return candidate
     }
     return nil
   }

@@ -133,9 +133,9 @@ extension Region {
     let (length, remainder) = available.quotientAndRemainder(dividingBy: count)
     var start = 0
     return (0..<count).map { index in
-      let own = length + (index < remainder ? 1 : 0)
-      defer { start += own + gap }
-      return (min(start, total), own)
+      let shareLength = length + (index < remainder ? 1 : 0)
+      defer { start += shareLength + gap }
+      return (min(start, total), shareLength)
     }
   }
 }

@@ -27,8 +27,8 @@ package struct Segment: Hashable, Sendable {
 
   /// Returns the part of the segment outside the regions around its two ends, or nil if they cover
   /// all of it.
-  package func between(_ one: Region, and other: Region) -> Segment? {
-    let cells: [Position] = cells.filter { !one.contains($0) && !other.contains($0) }
+  package func between(_ startRegion: Region, and endRegion: Region) -> Segment? {
+    let cells: [Position] = cells.filter { !startRegion.contains($0) && !endRegion.contains($0) }
     guard let first = cells.first, let last = cells.last else { return nil }
     return Segment(from: first, to: last)
   }

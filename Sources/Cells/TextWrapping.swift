@@ -11,15 +11,15 @@ extension [Span] {
     var lines: [[Span]] = []
     var rest = flatMap { span in Graphemes(span.text, span.style) }[...]
     while !rest.isEmpty {
-      let cut = Self.cut(of: rest, width: width)
-      lines.append(Self.spans(of: rest.prefix(cut.line)))
-      rest = rest.dropFirst(cut.line + cut.blanks)
+      let lineBreak = Self.nextBreak(of: rest, width: width)
+      lines.append(Self.spans(of: rest.prefix(lineBreak.line)))
+      rest = rest.dropFirst(lineBreak.line + lineBreak.blanks)
     }
     return lines
   }
 
   /// How many characters make the next line, and how many blanks after it are dropped.
-  private static func cut(
+  private static func nextBreak(
     of graphemes: ArraySlice<Grapheme>, width: Int
   ) -> (line: Int, blanks: Int) {
     let start = graphemes.startIndex
@@ -31,27 +31,27 @@ extension [Span] {
     guard end < graphemes.endIndex else { return (graphemes.count, 0) }
     // Search backwards for a break: at a space, or next to a wide character, which counts as a
     // word.
-    var place = end
-    var inFormula: Int?
-    while place > start {
-      if graphemes[place].left.isBlank, isInFormula(place, of: graphemes) {
-        inFormula = inFormula ?? place
-      } else if graphemes[place].left.isBlank {
-        if graphemes[start..<place].contains(where: { !$0.left.isBlank }) {
-          return (place - start, 1)
+    var position = end
+    var breakInFormula: Int?
+    while position > start {
+      if graphemes[position].left.isBlank, isInFormula(position, of: graphemes) {
+        breakInFormula = breakInFormula ?? position
+      } else if graphemes[position].left.isBlank {
+        if graphemes[start..<position].contains(where: { !$0.left.isBlank }) {
+          return (position - start, 1)
         }
         break
       }
-      if canBreak(graphemes[place - 1], graphemes[place]) { return (place - start, 0) }
-      place -= 1
+      if canBreak(graphemes[position - 1], graphemes[position]) { return (position - start, 0) }
+      position -= 1
     }
-    if let inFormula { return (inFormula - start, 1) }
+    if let breakInFormula { return (breakInFormula - start, 1) }
     // Take at least one character per line, even if it is wider than the line.
     return (Swift.max(end - start, 1), 0)
   }
 
   /// Whether a space is next to an operator, as in `2f + 1 = 3`, which should stay on one line.
-  private static func isInFormula(_ place: Int, of graphemes: ArraySlice<Grapheme>) -> Bool {
+  private static func isInFormula(_ position: Int, of graphemes: ArraySlice<Grapheme>) -> Bool {
     func isWord(_ index: Int) -> Bool {
       graphemes.indices.contains(index) && !graphemes[index].left.isBlank
     }
@@ -60,16 +60,16 @@ extension [Span] {
       else { return false }
       return ["+", "="].contains(graphemes[sign].left.glyph)
     }
-    return isOperator(place - 1) || isOperator(place + 1)
+    return isOperator(position - 1) || isOperator(position + 1)
   }
 
   /// Whether a line may break between two characters that have no space between them.
   ///
   /// Chinese and Japanese may break anywhere, except before closing punctuation or after opening
   /// punctuation.
-  private static func canBreak(_ one: Grapheme, _ other: Grapheme) -> Bool {
-    guard one.columns == 2 || other.columns == 2 else { return false }
-    return !one.left.glyph.opensPhrase && !other.left.glyph.closesPhrase
+  private static func canBreak(_ previous: Grapheme, _ next: Grapheme) -> Bool {
+    guard previous.columns == 2 || next.columns == 2 else { return false }
+    return !previous.left.glyph.opensPhrase && !next.left.glyph.closesPhrase
   }
 
   private static func spans(of graphemes: ArraySlice<Grapheme>) -> [Span] {

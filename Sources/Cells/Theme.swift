@@ -75,13 +75,13 @@ package struct Theme: Hashable, Sendable {
       case .indexed256: indexed256
       }
     let index = Int(style.role.rawValue)
-    var ink = index < table.count ? table[index] : table.first ?? .standard
-    if ink.emphasis.union(style.emphasis).contains(.fresh) { ink.emphasis.insert(.underline) }
-    let reversed = ink.emphasis.symmetricDifference(style.emphasis).intersection(.reverse)
-    ink.emphasis.formUnion(style.emphasis)
-    ink.emphasis.remove(.reverse)
-    ink.emphasis.formUnion(reversed)
-    ink.emphasis.remove(.fresh)
-    return ink
+    var result = index < table.count ? table[index] : table.first ?? .standard
+    if result.emphasis.union(style.emphasis).contains(.fresh) { result.emphasis.insert(.underline) }
+    let reversed = result.emphasis.symmetricDifference(style.emphasis).intersection(.reverse)
+    result.emphasis.formUnion(style.emphasis)
+    result.emphasis.remove(.reverse)
+    result.emphasis.formUnion(reversed)
+    result.emphasis.remove(.fresh)
+    return result
   }
 }

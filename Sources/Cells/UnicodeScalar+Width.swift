@@ -10,7 +10,7 @@ extension Unicode.Scalar {
     case one
     case two
     /// The width depends on the terminal.
-    case disputed
+    case ambiguous
     /// The scalar is not printable on its own: a control, format, combining, private-use or
     /// unassigned code point.
     case none
@@ -27,7 +27,7 @@ extension Unicode.Scalar {
     // Hangul vowels and finals merge into the preceding syllable; the hexagrams were one column
     // wide until 2024.
     case 0x1160..<0x1200, 0xD7B0..<0xD800, 0x3248..<0x3250, 0x4DC0..<0x4E00, 0x303F:
-      return .disputed
+      return .ambiguous
     default: break
     }
     if properties.isDefaultIgnorableCodePoint { return .none }
@@ -35,7 +35,7 @@ extension Unicode.Scalar {
     case .control, .format, .surrogate, .privateUse, .unassigned, .nonspacingMark, .enclosingMark,
       .lineSeparator, .paragraphSeparator:
       return .none
-    case .spacingMark: return .disputed
+    case .spacingMark: return .ambiguous
     default: return isWide ? .two : .one
     }
   }
@@ -81,7 +81,7 @@ extension Unicode.Scalar {
 
   /// Whether the scalar extends a preceding emoji: a joiner, emoji selector, skin tone, tag or half
   /// of a flag.
-  var makesPicture: Bool {
+  var extendsEmoji: Bool {
     switch value {
     case 0x200D, 0xFE0F, 0x1F3FB..<0x1F400, 0xE0020..<0xE0080: true
     default: isRegionalIndicator
@@ -91,6 +91,6 @@ extension Unicode.Scalar {
   /// Whether a terminal may merge the scalar with a neighbour, as with half a flag, a skin tone or
   /// a Hangul initial.
   var joinsNeighbours: Bool {
-    makesPicture || (0x1100..<0x1160).contains(value) || (0xA960..<0xA980).contains(value)
+    extendsEmoji || (0x1100..<0x1160).contains(value) || (0xA960..<0xA980).contains(value)
   }
 }

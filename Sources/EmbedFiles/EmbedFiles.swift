@@ -10,11 +10,11 @@ struct EmbedFiles: BuildToolPlugin {
     let project: URL = context.package.directoryURL
     let isProgram: Bool = target.sourceModule?.kind == .executable
     let folder: URL = project.appending(path: isProgram ? "demos" : "Sources/\(target.name)/Assets")
-    let endings: [String] = isProgram ? [".pbft"] : [".html", ".css", ".js"]
+    let fileExtensions: [String] = isProgram ? [".pbft"] : [".html", ".css", ".js"]
     let files: [String] = try FileManager.default.subpathsOfDirectory(atPath: folder.path)
-      .filter { endings.contains(where: $0.hasSuffix) }.sorted()
+      .filter { fileExtensions.contains(where: $0.hasSuffix) }.sorted()
     let output: URL = context.pluginWorkDirectoryURL.appending(path: "Embedded.swift")
-    let journal: URL? = isProgram ? Self.journal(of: project) : nil
+    let reflog: URL? = isProgram ? Self.reflog(of: project) : nil
     return [
       .buildCommand(
         displayName: "Embedding \(files.count) files in \(target.name)",
@@ -23,22 +23,22 @@ struct EmbedFiles: BuildToolPlugin {
           "-c", Self.script, "sh", output.path, folder.path, isProgram ? project.path : "",
         ]
           + files,
-        inputFiles: files.map { folder.appending(path: $0) } + [journal].compactMap { $0 },
+        inputFiles: files.map { folder.appending(path: $0) } + [reflog].compactMap { $0 },
         outputFiles: [output])
     ]
   }
 
   /// Returns Git's reflog for HEAD, which changes with every commit and checkout, or nil if the
   /// project has no Git history.
-  private static func journal(of project: URL) -> URL? {
+  private static func reflog(of project: URL) -> URL? {
     var folder = project.appending(path: ".git")
     // In a worktree, `.git` is a file that names the real Git directory: `gitdir: /…`.
     if let link = try? String(contentsOf: folder, encoding: .utf8), link.hasPrefix("gitdir: ") {
       let path = link.dropFirst(8).trimmingCharacters(in: .newlines)
       folder = URL(fileURLWithPath: path, relativeTo: project)
     }
-    let journal = folder.appending(path: "logs/HEAD")
-    return FileManager.default.fileExists(atPath: journal.path) ? journal : nil
+    let reflog = folder.appending(path: "logs/HEAD")
+    return FileManager.default.fileExists(atPath: reflog.path) ? reflog : nil
   }
 
   /// The shell script that generates the Swift file `$1` from the files in folder `$2`.

@@ -34,8 +34,8 @@ extension SentCopy {
   public var fate: Fate {
     switch status {
     case .onItsWay(let due): .onItsWay(arrives: due)
-    case .lost(let loss): .lost(loss, at: decided ?? .start)
-    case .judged(let finding): .arrived(finding, at: decided ?? .start)
+    case .lost(let loss): .lost(loss, at: finalStatusTime ?? .start)
+    case .judged(let result): .arrived(result, at: finalStatusTime ?? .start)
     default: .held
     }
   }
@@ -82,7 +82,7 @@ extension Reason.DeliveryProblem {
   public static var lost: Self { .copy(.gone, id: nil) }
 
   @available(*, deprecated, message: "use .copy(.judged, id:)")
-  public static func refused(_ finding: RuleResult) -> Self { .copy(.judged(finding), id: nil) }
+  public static func refused(_ result: RuleResult) -> Self { .copy(.judged(result), id: nil) }
 }
 
 extension Reason.TimerIdleReason {

@@ -8,8 +8,8 @@ public struct Guarantee: Hashable, Sendable {
   /// Byzantine; nil for a custom protocol.
   public let faultsTolerated: Int?
   /// The number of members that are Byzantine or have lost their state irrecoverably.
-  package let liars: Int
-  package let liarsTolerated: Int
+  package let byzantineCount: Int
+  package let byzantineTolerated: Int
   /// One entry for each faulty member, in replica order.
   public let faults: [Fault]
   /// Whether the protocol runs as published: with all its rules, enough replicas and no violation so far.
@@ -25,7 +25,7 @@ public struct Guarantee: Hashable, Sendable {
     /// Only safety is guaranteed: too few replicas are running to form a quorum.
     case noProgress
     /// Neither safety nor liveness is guaranteed.
-    case void
+    case noGuarantee
   }
 
   /// One faulty replica.
@@ -33,7 +33,7 @@ public struct Guarantee: Hashable, Sendable {
     public let replica: ReplicaID
     public let isCrashed: Bool
     /// The replica's active Byzantine behaviours, in the order in which they were injected.
-    public let misbehaviours: [ActiveFault.Behaviour]
+    public let behaviours: [ActiveFault.Behaviour]
     /// Whether the replica has lost its state and is recovering it from the others (VRR 4.3).
     package let isRecovering: Bool
     /// Whether the replica runs as two copies with the same identity.
@@ -42,7 +42,7 @@ public struct Guarantee: Hashable, Sendable {
     package let hasForgotten: Bool
     /// Whether the replica has misbehaved and so counts as faulty permanently, even if it behaves
     /// again.
-    public let isForGood: Bool
+    public let isPermanent: Bool
   }
 
   public var count: Int { faults.count }
@@ -50,22 +50,24 @@ public struct Guarantee: Hashable, Sendable {
   /// guaranteed.
   ///
   /// Safety is lost as well only if too many of them are Byzantine.
-  public var isVoid: Bool { faultsTolerated.map { count > $0 || liars > liarsTolerated } ?? false }
+  public var exceedsTolerance: Bool {
+    faultsTolerated.map { count > $0 || byzantineCount > byzantineTolerated } ?? false
+  }
   /// The guarantees that still hold.
   ///
   /// Crashes alone never endanger safety, because any two quorums still share a non-Byzantine
   /// replica.
   package var status: Status {
-    guard isVoid, let faultsTolerated else { return .holds }
-    guard liars <= liarsTolerated, isProtocolIntact else { return .void }
+    guard exceedsTolerance, let faultsTolerated else { return .holds }
+    guard byzantineCount <= byzantineTolerated, isProtocolIntact else { return .noGuarantee }
     return faults.count { $0.isCrashed || $0.isRecovering } > faultsTolerated
       ? .noProgress : .mayStall
   }
   /// Whether crashes and Byzantine faults are counted separately, because no Byzantine fault is
   /// tolerated.
-  package var countsLiars: Bool { faultsTolerated != nil && liarsTolerated == 0 }
+  package var countsByzantineSeparately: Bool { faultsTolerated != nil && byzantineTolerated == 0 }
   /// The number of replicas that are down or recovering and have never been Byzantine.
-  package var crashes: Int { faults.count { !$0.isForGood } }
+  package var crashCount: Int { faults.count { !$0.isPermanent } }
 }
 
 extension World {
@@ -74,27 +76,28 @@ extension World {
   /// If a correct replica is still in an earlier epoch that has too many Byzantine members, the
   /// result describes that epoch instead.
   public var guarantee: Guarantee {
-    let earlier = unfinishedEpochs.first {
+    let compromisedEpoch = unfinishedEpochs.first {
       $0.replicas.count(where: isFaulty) > $0.cluster.faultsTolerated
     }
-    return guarantee(of: earlier ?? members)
+    return guarantee(of: compromisedEpoch ?? members)
   }
 
   private func guarantee(of members: Membership) -> Guarantee {
-    let liars = members.replicas.count(where: isFaulty)
+    let byzantineCount = members.replicas.count(where: isFaulty)
     return Guarantee(
-      faultsTolerated: `protocol` == nil ? nil : members.cluster.tolerated(liars: liars),
-      liars: liars,
-      liarsTolerated: members.cluster.liarsTolerated,
+      faultsTolerated: `protocol` == nil
+        ? nil : members.cluster.toleratedFaults(byzantineCount: byzantineCount),
+      byzantineCount: byzantineCount,
+      byzantineTolerated: members.cluster.byzantineFaultsTolerated,
       faults: members.replicas.filter { isCrashed($0) || isFaulty($0) || !correct.contains($0) }.map
       {
         Guarantee.Fault(
-          replica: $0, isCrashed: isCrashed($0), misbehaviours: activeFaults(of: $0).map(\.order),
+          replica: $0, isCrashed: isCrashed($0), behaviours: activeFaults(of: $0).map(\.behaviour),
           isRecovering: !isCrashed($0) && !isFaulty($0), hasTwin: hasTwin($0),
           hasForgotten: hasForgotten($0),
-          isForGood: isFaulty($0))
+          isPermanent: isFaulty($0))
       },
-      isProtocolIntact: settings.takenAway.isEmpty && members.cluster.hasRightSize
+      isProtocolIntact: settings.rulesDisabledByUser.isEmpty && members.cluster.hasEnoughReplicas
         && gravestViolation == nil)
   }
 }

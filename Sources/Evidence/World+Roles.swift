@@ -4,7 +4,7 @@ package import Simulation
 extension World {
   /// Whether a replica is running and acts as the primary of its view.
   package func leads(_ replica: ReplicaID) -> Bool {
-    summary(of: replica).leads && !isCrashed(replica)
+    summary(of: replica).isLeader && !isCrashed(replica)
   }
 
   /// Whether a replica or client is Byzantine.
@@ -25,12 +25,15 @@ extension World {
   ///
   /// The range starts above the replica's h and includes its next sequence number. It also includes
   /// those in use at other replicas, which may be exactly the ones that it lacks.
-  package func askedNumbers(at id: ReplicaID) -> ClosedRange<Int> {
-    let own: ReplicaSummary = summary(of: id)
-    let last: Int = max(summaries.map(\.lastUsed).max() ?? .zero, own.lastExecuted.next).number
-    guard let watermarks = own.watermarks else { return 1...last }
+  package func queryableSequences(at id: ReplicaID) -> ClosedRange<Int> {
+    let replica: ReplicaSummary = summary(of: id)
+    let last: Int = max(
+      summaries.map(\.lastLoggedSequence).max() ?? .zero, replica.lastExecuted.next
+    ).number
+    guard let watermarks = replica.watermarks else { return 1...last }
     let first: Int = watermarks.lowerBound.next.number
     return
-      first...max(first, min(max(last, own.lastUsed.next.number), watermarks.upperBound.number))
+      first...max(
+        first, min(max(last, replica.lastLoggedSequence.next.number), watermarks.upperBound.number))
   }
 }

@@ -15,31 +15,31 @@ package struct EventFormatter: Hashable, Sendable {
   package var `protocol` = ReplicationProtocol.pbft
   /// The cluster sizes of earlier epochs, so that events from those epochs are described with their
   /// own thresholds.
-  package var earlier: [Cluster] = []
+  package var earlierClusters: [Cluster] = []
   /// Whether times are rounded to a hundredth of a second, as on screen, instead of exact to the
   /// microsecond.
-  package var rounds: Bool
+  package var roundsTimes: Bool
   /// Whether messages are labelled in the stable format of the plain trace, which has `n1` for `seq 1`.
   var usesTraceNotation: Bool = false
 
-  package init(digests: DigestList = [], cluster: Cluster = .four, rounds: Bool = false) {
+  package init(digests: DigestList = [], cluster: Cluster = .four, roundsTimes: Bool = false) {
     self.digests = digests
     self.cluster = cluster
-    self.rounds = rounds
+    self.roundsTimes = roundsTimes
   }
 
   /// Creates a formatter with the request labels, protocol and settings of a simulation.
-  package init(_ world: World, rounds: Bool = false) {
-    self.init(digests: world.letters, cluster: world.cluster, rounds: rounds)
-    earlier = world.earlierClusters
+  package init(_ world: World, roundsTimes: Bool = false) {
+    self.init(digests: world.requestLabels, cluster: world.cluster, roundsTimes: roundsTimes)
+    earlierClusters = world.earlierClusters
     `protocol` = world.settings.protocol
     settings = world.configuration.settings
   }
 
   /// Switches to the cluster size of a new membership, and remembers the previous size.
-  package mutating func follow(_ members: Membership) {
+  package mutating func adopt(_ members: Membership) {
     guard members.cluster != cluster else { return }
-    earlier.append(cluster)
+    earlierClusters.append(cluster)
     cluster = members.cluster
   }
 
@@ -48,7 +48,7 @@ package struct EventFormatter: Hashable, Sendable {
   package func name(of digest: Digest) -> String {
     if digest == Batch.null.digest { return null }
     if let index = digests.firstIndex(of: digest) { return DigestLetters.name(of: index) }
-    return Self.name(withoutLetter: digest.first)
+    return Self.name(ofUnlabelled: digest.first)
   }
 
   /// The name of a digest as a noun in a sentence: `A`, or `a made-up digest`.
@@ -59,20 +59,20 @@ package struct EventFormatter: Hashable, Sendable {
   /// Whether `digest` is the one that faulty nodes fabricate; false once it has been proposed and
   /// so has a label.
   package func isMadeUp(_ digest: Digest) -> Bool {
-    digest == Self.madeUp && digests.firstIndex(of: digest) == nil
+    digest == Self.bogusDigest && digests.firstIndex(of: digest) == nil
   }
 
   /// The digest that commands call `bogus`, which matches no request.
-  private static let madeUp: Digest = Digest(of: Encoder(tag: "bogus"))
+  private static let bogusDigest: Digest = Digest(of: Encoder(tag: "bogus"))
 
   /// Returns the display name of the digest whose first eight bytes equal `number`.
-  func name(ofDigestNumbered number: Int) -> String {
-    let first = UInt64(bitPattern: Int64(number))
-    if first == Batch.null.digest.first { return null }
-    if let index = digests.firstIndex(beginning: first) {
+  func name(ofDigestWithPrefix number: Int) -> String {
+    let prefix = UInt64(bitPattern: Int64(number))
+    if prefix == Batch.null.digest.first { return null }
+    if let index = digests.firstIndex(beginning: prefix) {
       return DigestLetters.name(of: index)
     }
-    return Self.name(withoutLetter: first)
+    return Self.name(ofUnlabelled: prefix)
   }
 
   /// The protocol's vocabulary, such as "view" or "ballot".
@@ -99,13 +99,14 @@ package struct EventFormatter: Hashable, Sendable {
 
   /// Returns the name of an unlabelled digest, given its first eight bytes: `made-up` or four
   /// hexadecimal digits.
-  private static func name(withoutLetter first: UInt64) -> String {
-    first == madeUp.first ? "made-up" : String(first >> 48, radix: 16).leftPadded(4, with: "0")
+  private static func name(ofUnlabelled prefix: UInt64) -> String {
+    prefix == bogusDigest.first
+      ? "made-up" : String(prefix >> 48, radix: 16).leftPadded(4, with: "0")
   }
 
   /// Formats a time in seconds, such as `3.42 s`, rounded if `roundsTimes` is set.
   func seconds(_ instant: Instant) -> String {
-    rounds ? "\(instant.rounded) s" : Self.seconds(instant)
+    roundsTimes ? "\(instant.rounded) s" : Self.seconds(instant)
   }
 
   /// Formats a time in seconds, exact to the microsecond and with at least two decimals, such as
@@ -115,9 +116,9 @@ package struct EventFormatter: Hashable, Sendable {
   }
 
   /// Formats microseconds as seconds, with at least `minDecimals` decimal places.
-  static func decimal(_ microseconds: Int, atLeast least: Int) -> String {
+  static func decimal(_ microseconds: Int, atLeast minDecimals: Int) -> String {
     let magnitude = microseconds.magnitude
-    let fraction = TimeLiteral.fraction(Int(magnitude % 1_000_000), places: 6, atLeast: least)
+    let fraction = TimeLiteral.fraction(Int(magnitude % 1_000_000), places: 6, atLeast: minDecimals)
     return (microseconds < 0 ? "-" : "") + String(magnitude / 1_000_000) + "." + fraction
   }
 

@@ -34,7 +34,7 @@ extension CommandGuide {
     "OPERATION": "put KEY VALUE, append KEY VALUE, add KEY NUMBER, get KEY or delete KEY",
     "EVENT": "phase, event, view, refusal, violation, checkpoint, fault, timeout or note",
     "BEHAVIOUR": "one of "
-      + FaultKind.allCases.filter { $0.isOf(.pbft) }.map(\.word).joined(separator: ", "),
+      + FaultKind.allCases.filter { $0.applies(to: .pbft) }.map(\.keyword).joined(separator: ", "),
     "TAB": "one of " + TabSelection.words.joined(separator: ", "),
   ]
 

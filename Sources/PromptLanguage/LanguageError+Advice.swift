@@ -17,7 +17,7 @@ extension LanguageError {
     else { return self }
     var error: LanguageError = namingSetting(in: text, context)
     if case .commands(let commands) = interpreter.outcome, commands[0].fitsInFile {
-      guard commands.count == 1 else { return asking(for: commands) }
+      guard commands.count == 1 else { return requiringSeparateLines(for: commands) }
       error = LanguageError(line: line, column: column, problem: problem)
       error.suggestions = [commands[0].text]
     } else if kind == .unknownCommand, column == interpreter.terms[0].token.column,
@@ -31,7 +31,7 @@ extension LanguageError {
   }
 
   /// Returns the error for a line that expands to several commands where only one is allowed.
-  func asking(for commands: [PromptCommand]) -> LanguageError {
+  func requiringSeparateLines(for commands: [PromptCommand]) -> LanguageError {
     let lines: [String] = commands.prefix(3).map { "`\($0.text)`" }
     return LanguageError(
       line: line, column: column,
@@ -50,12 +50,15 @@ extension LanguageError {
     if word == "admin" || terms.contains(where: { $0.text == "members" }),
       !vocabulary.hasAdministrator
     {
-      let isOffered: Bool = vocabulary.protocol.hasReconfiguration
-      error.problem = "reconfiguration needs \(isOffered ? "" : "PBFT and ")the setting spare="
-      error.suggestions = [isOffered ? context.worldLine(changing: "spare=2") : "world spare=2"]
+      let supportsReconfiguration: Bool = vocabulary.protocol.hasReconfiguration
+      error.problem =
+        "reconfiguration needs \(supportsReconfiguration ? "" : "PBFT and ")the setting spare="
+      error.suggestions = [
+        supportsReconfiguration ? context.worldLine(changing: "spare=2") : "world spare=2"
+      ]
     } else if let client = ClientID.names.firstIndex(of: String(word.prefix { $0 != "/" })) {
       error.problem += " (the setting clients=\(client + 1) adds it)"
-    } else if let replica = vocabulary.stranger(named: word), replica.index < 16,
+    } else if let replica = vocabulary.outsideReplica(named: word), replica.index < 16,
       !vocabulary.hasAdministrator
     {
       error.problem += " (the setting n=\(replica.index + 1) adds it)"

@@ -24,9 +24,9 @@ struct PatternMatcher {
 
   /// The meaning of the first form that matches the whole line, with the values of its slots.
   func firstMatch(of phrasing: Phrasing) -> (meaning: Meaning, slots: [[String]])? {
-    let rests: [PatternMatcher] = removingVerb(of: phrasing)
-    for form in phrasing.forms where !rests.isEmpty {
-      for rest in rests {
+    let remainders: [PatternMatcher] = removingVerb(of: phrasing)
+    for form in phrasing.forms where !remainders.isEmpty {
+      for rest in remainders {
         for (slots, end) in rest.matches(of: form, at: 0) where rest.isFinished(at: end) {
           if case .lines(let template) = form.meaning, context.expand(template, slots).isEmpty {
             continue
@@ -45,21 +45,21 @@ struct PatternMatcher {
       PatternMatcher(line: line, terms: terms, context: context, ignored: phrasing.ignored)
     }
     guard !phrasing.verbs.isEmpty else { return [matcher(terms)] }
-    var rests: [PatternMatcher] = []
+    var remainders: [PatternMatcher] = []
     for start in terms.indices.prefix(phrasing.isExact ? 1 : terms.count) {
       for verb in phrasing.verbsByInitial[terms[start].text.utf8.first] ?? [] {
         // A single letter is a verb only at the start: the `s` in `5 s` is not `step`.
         guard start == 0 || verb.utf8.count > 1, let end = end(of: verb, at: start) else {
           continue
         }
-        rests.append(matcher(Array(terms[..<start] + terms[end...])))
+        remainders.append(matcher(Array(terms[..<start] + terms[end...])))
       }
     }
-    return Array(rests.prefix(Self.mostVerbs))
+    return Array(remainders.prefix(Self.maxVerbOccurrences))
   }
 
   /// The maximum number of verb occurrences to try in one line.
-  private static let mostVerbs: Int = 4
+  private static let maxVerbOccurrences: Int = 4
 
   /// Returns the position after the consecutive terms from `start` that together spell `word`; nil
   /// if they do not.
@@ -98,7 +98,7 @@ struct PatternMatcher {
     guard Form.isSlot(choice) else {
       return skipping(from: start) { end(of: choice, at: $0).map { ([""], $0) } }
     }
-    if let known = cache.matches[start]?[choice] { return known }
+    if let cached = cache.matches[start]?[choice] { return cached }
     let found: [Match] =
       PatternSlot(rawValue: choice).map { slot in skipping(from: start) { match(slot, at: $0) } }
       ?? matches(ofPhrase: choice, at: start)

@@ -33,29 +33,29 @@ enum PatternSlot: String {
   case groups = "GROUPS"
 
   /// The largest count that the `REPEATS` slot accepts.
-  static let mostRepeats: Int = 50
+  static let maxRepeats: Int = 50
 }
 
 extension PatternMatcher {
   func match(_ slot: PatternSlot, at start: Int) -> Match? {
     let term: Term = terms[start]
-    func one(if isMatch: Bool) -> Match? { isMatch ? ([term.text], start + 1) : nil }
+    func singleTerm(if isMatch: Bool) -> Match? { isMatch ? ([term.text], start + 1) : nil }
     let number: Int? = naturalNumber(term.text)
     switch slot {
-    case .number: return one(if: number != nil)
-    case .decimal: return one(if: TimeLiteral.microseconds(term.text + "ms") != nil)
-    case .index: return one(if: number.map { $0 < 20 && String($0) == term.text } == true)
-    case .milliseconds: return one(if: number ?? 0 >= 20)
+    case .number: return singleTerm(if: number != nil)
+    case .decimal: return singleTerm(if: TimeLiteral.microseconds(term.text + "ms") != nil)
+    case .index: return singleTerm(if: number.map { $0 < 20 && String($0) == term.text } == true)
+    case .milliseconds: return singleTerm(if: number ?? 0 >= 20)
     case .repeats:
-      guard let number, (1...PatternSlot.mostRepeats).contains(number) else { return nil }
+      guard let number, (1...PatternSlot.maxRepeats).contains(number) else { return nil }
       return (Array(repeating: "", count: number), start + 1)
-    case .clientName: return one(if: context.vocabulary.looksLikeClient(term.text))
+    case .clientName: return singleTerm(if: context.vocabulary.looksLikeClient(term.text))
     case .crashed: return replica(among: context.values(of: "crashed"), at: start)
     case .byzantine: return replica(among: context.values(of: "byzantine"), at: start)
     case .text:
       return token(at: start) { $0.kind == .quoted ? quoted($0.text) : $0.text }
     case .quotation: return token(at: start) { $0.kind == .quoted ? quoted($0.text) : nil }
-    case .key: return token(at: start) { Self.isKey($0.text) ? written($0.text) : nil }
+    case .key: return token(at: start) { Self.isKey($0.text) ? quotedIfNeeded($0.text) : nil }
     case .file: return token(at: start, Self.fileName)
     case .rest: return rest(from: start).map { ([$0], terms.count) }
     case .sentence: return rest(from: start).map { ([quoted($0)], terms.count) }

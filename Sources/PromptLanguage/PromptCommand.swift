@@ -17,7 +17,7 @@ package enum PromptCommand: Hashable, Sendable {
       self = .query(try Query(parsing: text, in: vocabulary))
     } else if FileCommand.isFileCommand(text) {
       self = .file(try FileCommand(parsing: text, in: vocabulary))
-    } else if ClassroomCommand.isOne(text) {
+    } else if ClassroomCommand.isClassroomCommand(text) {
       self = .classroom(try ClassroomCommand(parsing: text), text)
     } else if let command = try ScreenCommand(parsing: text, in: vocabulary) {
       self = .screen(command)
@@ -32,7 +32,7 @@ package enum PromptCommand: Hashable, Sendable {
   package var text: String {
     switch self {
     // The statement itself prints the tab's older name, `beside`, which saved sessions use.
-    case .statement(.lesson(.show(.beside))): "show compare"
+    case .statement(.lesson(.show(.compare))): "show compare"
     case .statement(let statement): statement.text
     case .query(let query): query.text
     case .file(.world(let configuration)): Self.shortLine(for: configuration)

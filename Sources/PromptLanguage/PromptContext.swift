@@ -49,24 +49,24 @@ package struct PromptContext: Sendable {
     case "backup": names(primary == nil ? [] : backups.suffix(1))
     case "running": names(running)
     case "crashed": names(vocabulary.replicas.filter { world?.isCrashed($0) == true })
-    case "byzantine": names(vocabulary.replicas.filter { world?.misbehaviour(of: $0) != nil })
-    case "suspecting": names(suspecting)
+    case "byzantine": names(vocabulary.replicas.filter { world?.firstActiveFault(of: $0) != nil })
+    case "suspecting": names(viewChangeInitiators)
     case "client": vocabulary.clients.prefix(1).map(\.description)
     case "next": (world?.inFlight ?? []).prefix(1).map { "#\($0.id)" }
     case "epoch": ["\(world?.members.epoch ?? 0)"]
     // Without spare replicas, use any replica: the command then fails with an error that names the
     // `spare` setting.
-    case "spare" where !vocabulary.hasAdministrator: [example]
+    case "spare" where !vocabulary.hasAdministrator: [exampleReplica]
     case "spare": names(vocabulary.replicas.filter { !members.contains($0) }.prefix(1))
     case "undo": ["\(undoSteps)"]
     case "redo": ["\(redoSteps)"]
     case "nexttab": [tab(after: 1)]
     case "previoustab": [tab(after: TabSelection.words.count - 1)]
     // The remaining variables are used in examples, and always have exactly one value.
-    case "replica": [example]
-    case "other": [names(running + members).first { $0 != example } ?? "R0"]
-    case "down": [subject ?? values(of: "crashed").first ?? example]
-    case "faulty": [subject ?? values(of: "byzantine").first ?? example]
+    case "replica": [exampleReplica]
+    case "other": [names(running + members).first { $0 != exampleReplica } ?? "R0"]
+    case "down": [subject ?? values(of: "crashed").first ?? exampleReplica]
+    case "faulty": [subject ?? values(of: "byzantine").first ?? exampleReplica]
     case "message": [values(of: "next").first ?? "COMMIT R0>R1 if any"]
     case "halves": [halves]
     default: preconditionFailure("there is no variable $\(variable)")
@@ -97,23 +97,24 @@ package struct PromptContext: Sendable {
   }
 
   /// The fewest correct backups whose timeouts make the others change view too.
-  private var suspecting: [ReplicaID] {
+  private var viewChangeInitiators: [ReplicaID] {
     guard let world else { return [] }
-    let count: Int = Rule.join.isOf(vocabulary.protocol) ? world.cluster.faultsTolerated + 1 : 1
+    let count: Int =
+      Rule.join.applies(to: vocabulary.protocol) ? world.cluster.faultsTolerated + 1 : 1
     return Array(backups.filter(world.correct.contains).prefix(count))
   }
 
   private func tab(after distance: Int) -> String {
-    let place: Int = TabSelection.words.firstIndex(of: tab) ?? TabSelection.words.count - 1
-    return TabSelection.words[(place + distance) % TabSelection.words.count]
+    let index: Int = TabSelection.words.firstIndex(of: tab) ?? TabSelection.words.count - 1
+    return TabSelection.words[(index + distance) % TabSelection.words.count]
   }
 
-  private var example: String { subject ?? names(backups + members).first ?? "R0" }
+  private var exampleReplica: String { subject ?? names(backups + members).first ?? "R0" }
 
   private var halves: String {
-    let all: [String] = names(members)
-    let middle: Int = (all.count + 1) / 2
-    return (all[..<middle] + ["|"] + all[middle...]).joined(separator: " ")
+    let memberNames: [String] = names(members)
+    let middle: Int = (memberNames.count + 1) / 2
+    return (memberNames[..<middle] + ["|"] + memberNames[middle...]).joined(separator: " ")
   }
 
   private func names(_ replicas: some Sequence<ReplicaID>) -> [String] {

@@ -6,19 +6,19 @@ internal import Simulation
 extension PromptInterpreter {
   /// Returns the error of a recognised line, with suggestions, positioned where the strict parser
   /// failed.
-  func advising(_ problem: LanguageError, at rejection: LanguageError) -> LanguageError {
+  func addingSuggestions(to problem: LanguageError, at rejection: LanguageError) -> LanguageError {
     var error: LanguageError = problem
     (error.line, error.column) = (rejection.line, rejection.column)
     // The nearest word may be for a part of the rewritten line that the user never typed.
     if problem.problem != rejection.problem { error.nearest = nil }
-    error.suggestions = error.suggestions.compactMap(working)
+    error.suggestions = error.suggestions.compactMap(validated)
     if error.suggestions.isEmpty { error.suggestions = correction(rejection) ?? examples(guide) }
     return error
   }
 
   /// Returns the strict parser's error with a corrected line, or else with examples of the likely
   /// command.
-  func advising(_ rejection: LanguageError) -> LanguageError {
+  func addingSuggestions(to rejection: LanguageError) -> LanguageError {
     var error: LanguageError = rejection.namingSetting(in: line, context)
     guard error.suggestions.isEmpty else { return error }
     guard error.kind == .unknownCommand else {
@@ -29,7 +29,7 @@ extension PromptInterpreter {
     let first: Token = terms[0].token
     // Prefer a known synonym of a command to a spelling correction.
     if let guide = guide(at: 0) {
-      if terms.count > 1 { error.problem = "\(first.shown) does not take these arguments" }
+      if terms.count > 1 { error.problem = "\(first.quotedExcerpt) does not take these arguments" }
       error.nearest = guide.name == first.text.lowercased() ? nil : guide.name
       error.suggestions = examples(guide)
       return error
@@ -37,20 +37,20 @@ extension PromptInterpreter {
     for token in terms.filter(\.startsToken).prefix(3).map(\.token) {
       guard let verb = CommandGuide.nearestVerb(to: token.text) else { continue }
       let misspelt: LanguageError = LanguageError(
-        line: error.line, column: token.column, problem: "unknown command \(token.shown)",
+        line: error.line, column: token.column, problem: "unknown command \(token.quotedExcerpt)",
         nearest: verb)
       guard let corrected = correction(misspelt) else { continue }
       error = misspelt
       error.suggestions = corrected
       return error
     }
-    if guide == nil, let ofCondition = conditionError { return ofCondition }
-    let likely: CommandGuide? =
+    if guide == nil, let conditionFailure = conditionError { return conditionFailure }
+    let likelyGuide: CommandGuide? =
       guide
       ?? nearestWord(to: first.text, among: CommandGuide.all.map(\.name).filter { $0.count > 2 })
       .flatMap(CommandGuide.init(meaning:))
-    error.nearest = likely?.name
-    error.suggestions = examples(likely)
+    error.nearest = likelyGuide?.name
+    error.suggestions = examples(likelyGuide)
     return error
   }
 
@@ -72,7 +72,7 @@ extension PromptInterpreter {
 
   /// Returns the line if the prompt accepts it, in canonical form if it is a single command;
   /// otherwise nil.
-  private func working(_ line: String) -> String? {
+  private func validated(_ line: String) -> String? {
     guard case .commands(let commands)? = PromptInterpreter(line, in: context)?.outcome else {
       return nil
     }
@@ -85,11 +85,11 @@ extension PromptInterpreter {
       let token = terms.first(where: { $0.token.column == error.column })?.token
     else { return nil }
     let scalars: String.UnicodeScalarView = line.unicodeScalars
-    let before: String = String(scalars.prefix(token.column - 1))
+    let prefix: String = String(scalars.prefix(token.column - 1))
     let rest: Substring.UnicodeScalarView = scalars.dropFirst(token.column - 1)
     // The nearest word replaces one token or, as for `1,5s`, everything up to the next space.
     return [rest.dropFirst(token.text.unicodeScalars.count), rest.drop { $0 != " " }].lazy
-      .compactMap { working(before + nearest + String($0)) }.first.map { [$0] }
+      .compactMap { validated(prefix + nearest + String($0)) }.first.map { [$0] }
   }
 
   /// The guide for the first verb in the line.

@@ -45,14 +45,14 @@ struct PromptInterpreter {
         return .problem(error)
       }
     }
-    return (try? repaired(line)).map { .commands([$0]) } ?? .unknown
+    return (try? parseWithRepairs(line)).map { .commands([$0]) } ?? .unknown
   }
 
   private func parse(_ lines: [String]) -> Outcome {
     var commands: [PromptCommand] = []
     for line in lines {
       do throws(LanguageError) {
-        commands.append(try repaired(line))
+        commands.append(try parseWithRepairs(line))
       } catch {
         return .problem(error.namingSetting(in: line, context))
       }
@@ -61,20 +61,20 @@ struct PromptInterpreter {
   }
 
   /// The maximum number of words to respell in one line.
-  private static let mostRepairs: Int = 12
+  private static let maxRepairs: Int = 12
 
   /// Parses a line, rewriting each name or time that the parser rejects, such as `primary` in
   /// `watch primary view`.
   ///
   /// The parser accepts any key, value or quoted text, so those are never rewritten.
-  private func repaired(_ line: String) throws(LanguageError) -> PromptCommand {
+  private func parseWithRepairs(_ line: String) throws(LanguageError) -> PromptCommand {
     var line: String = line
-    for _ in 0..<Self.mostRepairs {
+    for _ in 0..<Self.maxRepairs {
       do throws(LanguageError) {
         return try PromptCommand(parsing: line, in: context.vocabulary)
       } catch {
-        guard let better = respelling(line, at: error.column) else { throw error }
-        line = better
+        guard let respelt = respelling(line, at: error.column) else { throw error }
+        line = respelt
       }
     }
     return try PromptCommand(parsing: line, in: context.vocabulary)
@@ -90,14 +90,14 @@ struct PromptInterpreter {
     let scalars: String.UnicodeScalarView = line.unicodeScalars
     for (values, end) in matcher.matches(of: "RESPELT", at: start) {
       guard end == terms.count || terms[end].startsToken else { continue }
-      let rest: Int = end < terms.count ? terms[end].token.column - 1 : scalars.count
-      let better: String =
-        String(scalars.prefix(column - 1)) + values[0] + " " + String(scalars.dropFirst(rest))
+      let restOffset: Int = end < terms.count ? terms[end].token.column - 1 : scalars.count
+      let respelt: String =
+        String(scalars.prefix(column - 1)) + values[0] + " " + String(scalars.dropFirst(restOffset))
       do throws(LanguageError) {
-        _ = try PromptCommand(parsing: better, in: context.vocabulary)
-        return better
+        _ = try PromptCommand(parsing: respelt, in: context.vocabulary)
+        return respelt
       } catch {
-        if error.column > column { return better }
+        if error.column > column { return respelt }
       }
     }
     return nil
@@ -114,12 +114,13 @@ extension PromptCommand {
   ) throws(LanguageError) -> [PromptCommand] {
     guard let interpreter = PromptInterpreter(line, in: context) else {
       // The usual reason is a quotation mark that is not closed.
-      throw PromptInterpreter(line + "\"", in: context)?.advising(error, at: error) ?? error
+      throw PromptInterpreter(line + "\"", in: context)?.addingSuggestions(to: error, at: error)
+        ?? error
     }
     switch interpreter.outcome {
     case .commands(let commands): return commands
-    case .problem(let problem): throw interpreter.advising(problem, at: error)
-    case .unknown: throw interpreter.advising(error)
+    case .problem(let problem): throw interpreter.addingSuggestions(to: problem, at: error)
+    case .unknown: throw interpreter.addingSuggestions(to: error)
     }
   }
 }
@@ -152,7 +153,7 @@ extension Scenario.Statement {
       throw error
     }
     guard case .statement(let statement)? = commands.first else { throw rejection }
-    guard commands.count == 1 else { throw rejection.asking(for: commands) }
+    guard commands.count == 1 else { throw rejection.requiringSeparateLines(for: commands) }
     return statement
   }
 }

@@ -38,26 +38,26 @@ package enum ScreenCommand: Hashable, Sendable {
   /// Parses a screen command; nil if the line does not start with the keyword of one.
   init?(parsing text: String, in vocabulary: Vocabulary) throws(LanguageError) {
     var parser: Parser = try Parser(text, in: vocabulary)
-    if parser.take("help") {
+    if parser.consume("help") {
       let topic: String = String(text.unicodeScalars.dropFirst(parser.column - 1))
       self = .help(parser.isAtEnd ? "" : topic.trimmed)
       return
-    } else if parser.take("state") {
+    } else if parser.consume("state") {
       self = .state(try parser.replica())
-    } else if parser.take("log") {
+    } else if parser.consume("log") {
       self = .log(try parser.replica())
-    } else if parser.take("theme") {
+    } else if parser.consume("theme") {
       self = .theme(try parser.name("theme", among: Self.themes))
-    } else if parser.take("pace") {
+    } else if parser.consume("pace") {
       self = .pace(try parser.name("pace", among: Self.paces))
-    } else if let part = Switch.allCases.first(where: { parser.take($0.rawValue) }) {
+    } else if let part = Switch.allCases.first(where: { parser.consume($0.rawValue) }) {
       self = .turn(part, isOn: try parser.onOrOff())
-    } else if let word = Word.allCases.first(where: { parser.take($0.rawValue) }) {
+    } else if let word = Word.allCases.first(where: { parser.consume($0.rawValue) }) {
       self = .word(word)
     } else {
       return nil
     }
-    try parser.end()
+    try parser.expectEnd()
   }
 
   /// The command in its canonical spelling.

@@ -15,7 +15,7 @@ struct Term {
 
   /// The longest line that is interpreted, in bytes of UTF-8.
   private static let longestLine: Int = 400
-  private static let mostTerms: Int = 80
+  private static let maxTerms: Int = 80
 
   private static let punctuation: Set<String> = ["(", ")", "[", "]", "{", "}", ",", ":", ";", "!"]
 
@@ -34,15 +34,15 @@ struct Term {
           isPunctuation: punctuation.contains(text))
       }
     }
-    guard terms.count <= mostTerms else { return nil }
+    guard terms.count <= maxTerms else { return nil }
     // The comma in `1,5s` is part of a number: skipping it would give a replica and a time.
     for index in terms.indices.dropLast() where terms[index].text == "," {
       let next: Term = terms[index + 1]
-      let isTight: Bool = next.token.column == terms[index].token.column + 1
+      let isAdjacent: Bool = next.token.column == terms[index].token.column + 1
       let hasUnit: Bool = index + 2 < terms.count && !terms[index + 2].startsToken
       let isShort: Bool = naturalNumber(next.text) != nil && next.text.count < 3
       let followsNumber: Bool = index > 0 && naturalNumber(terms[index - 1].token.text) != nil
-      if isTight, followsNumber, hasUnit || isShort { terms[index].isPunctuation = false }
+      if isAdjacent, followsNumber, hasUnit || isShort { terms[index].isPunctuation = false }
     }
     return terms
   }

@@ -31,13 +31,13 @@ package struct ExportError: Error, CustomStringConvertible {
       description = "nothing has happened yet at step 0; export a run that has sent a message"
       return
     }
-    let wanted: [String] = [
+    let filters: [String] = [
       options.sequence.map { " about seq \($0.number)" },
       options.view.map { " in view \($0.name)" },
     ].compactMap { $0 }
     description =
-      "there is no message\(wanted.joined()) in steps \(steps.lowerBound) to \(steps.upperBound); "
-      + (wanted.isEmpty
+      "there is no message\(filters.joined()) in steps \(steps.lowerBound) to \(steps.upperBound); "
+      + (filters.isEmpty
         ? "export steps in which a message is sent" : "choose another --seq, --view or --branch")
   }
 }

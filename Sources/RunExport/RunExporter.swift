@@ -48,9 +48,9 @@ package struct RunExporter {
       case .svg, .mermaid, .markdown, .plantuml: try diagrams(plan, as: format)
       }
     if options.branch == nil, let other = plan.omittedBranches.first {
-      let more: Int = plan.omittedBranches.count - 1
+      let otherCount: Int = plan.omittedBranches.count - 1
       output.remark =
-        (more == 0 ? "branch \(other) is" : "branch \(other) and \(more) more are")
+        (otherCount == 0 ? "branch \(other) is" : "branch \(other) and \(otherCount) more are")
         + " left out; --branch \(other) exports it"
     }
     return output
@@ -62,7 +62,7 @@ package struct RunExporter {
       throw ExportError(noMessagesIn: plan.steps, options)
     }
     let (part, history): (ExportPlan.Part, History) = (plan.parts[0], model.history)
-    let notes: [Note] = history.notes(along: history.line(of: part.branch)).filter {
+    let notes: [Note] = history.notes(along: history.path(of: part.branch)).filter {
       part.steps.contains($0.step)
     }
     let title: String =

@@ -7,7 +7,7 @@ extension String {
   /// Other control characters are spelt out.
   func lines(ofAtMost columns: Int) -> [String] {
     unicodeScalars.split(separator: "\n").flatMap { paragraph in
-      [Span(String(paragraph).visible)].wrapped(width: Swift.max(columns, 2)).map(\.text)
+      [Span(String(paragraph).escapingControls)].wrapped(width: Swift.max(columns, 2)).map(\.text)
     }
   }
 }

@@ -10,7 +10,7 @@ package struct Campaign: SearchTotals {
   package let isMixed: Bool
   /// The protocol that the replicas run.
   package let `protocol`: ReplicationProtocol
-  package private(set) var tally = WalkStatistics()
+  package private(set) var statistics = WalkStatistics()
   /// The failed walk with the lowest seed, if any walk failed.
   package private(set) var failure: WalkOutcome?
 
@@ -29,11 +29,13 @@ package struct Campaign: SearchTotals {
   static func outcome(
     of seed: UInt64, like campaign: Campaign, until isOver: () -> Bool
   ) -> WalkOutcome {
-    let (off, known) = (campaign.rulesOff, campaign.protocol)
-    return known.toleratesOnlyCrashes
-      ? CrashTolerantWalk.outcome(of: seed, in: known, rulesOff: off, until: isOver)
+    let (rulesOff, replicationProtocol) = (campaign.rulesOff, campaign.protocol)
+    return replicationProtocol.toleratesOnlyCrashes
+      ? CrashTolerantWalk.outcome(
+        of: seed, in: replicationProtocol, rulesOff: rulesOff, until: isOver)
       : RandomWalk.outcome(
-        of: seed, rulesOff: off, changingMembers: campaign.changesMembers, mixed: campaign.isMixed,
+        of: seed, rulesOff: rulesOff, changingMembers: campaign.changesMembers,
+        mixed: campaign.isMixed,
         until: isOver)
   }
 
@@ -41,21 +43,21 @@ package struct Campaign: SearchTotals {
   ///
   /// The walks and the failure, which has the lowest seed, are the same for any number of jobs.
   package mutating func search(
-    from first: UInt64, count: Int = .max, shard: Shard = .whole, jobs: Int,
+    from firstSeed: UInt64, count: Int = .max, shard: Shard = .wholeSearch, jobs: Int,
     until isOver: @escaping (Campaign) -> Bool = { _ in false }
   ) {
-    let kind: Campaign = self
+    let template: Campaign = self
     // The seeds must not overflow.
-    let total: Int = min(count - 1, Int(clamping: .max - first)) + 1
-    run(shard.units(below: total), jobs: jobs, until: isOver) { unit, isNeedless in
-      Self.outcome(of: first + UInt64(unit), like: kind, until: isNeedless)
+    let total: Int = min(count - 1, Int(clamping: .max - firstSeed)) + 1
+    run(shard.units(below: total), jobs: jobs, until: isOver) { unit, isCancelled in
+      Self.outcome(of: firstSeed + UInt64(unit), like: template, until: isCancelled)
     }
   }
 
-  static func endsSearch(_ outcome: WalkOutcome) -> Bool { !outcome.isFine }
+  static func endsSearch(_ outcome: WalkOutcome) -> Bool { !outcome.isSuccess }
 
-  mutating func take(_ outcome: WalkOutcome) {
-    tally.add(outcome.tally)
-    if !outcome.isFine, outcome.seed <= failure?.seed ?? .max { failure = outcome }
+  mutating func record(_ outcome: WalkOutcome) {
+    statistics.add(outcome.statistics)
+    if !outcome.isSuccess, outcome.seed <= failure?.seed ?? .max { failure = outcome }
   }
 }

@@ -13,14 +13,14 @@ package struct CrashTolerantWalk: Sendable {
     seed: UInt64, of protocol: ReplicationProtocol, rulesOff: RuleSet = []
   ) {
     var randomSource = RandomSource(seed)
-    let size = randomSource.one(of: [3, 3, 3, 4, 5, 5])
+    let size = randomSource.element(of: [3, 3, 3, 4, 5, 5])
     var settings = Settings(
       of: `protocol`, cluster: Cluster(replicaCount: size, of: `protocol`))
     settings.rulesOff.formUnion(rulesOff)
     let configuration = Configuration(
       settings: settings, seed: seed, clientCount: randomSource.number(2...8),
-      leastLatency: .milliseconds(randomSource.one(of: [1, 20, 50])),
-      mostLatency: .milliseconds(randomSource.one(of: [60, 100, 250])), scheme: .ideal)
+      leastLatency: .milliseconds(randomSource.element(of: [1, 20, 50])),
+      mostLatency: .milliseconds(randomSource.element(of: [60, 100, 250])), scheme: .ideal)
     trial = Trial(configuration)
     self.randomSource = randomSource
   }
@@ -38,64 +38,67 @@ package struct CrashTolerantWalk: Sendable {
 
   package var world: World { trial.world }
 
-  private var everybody: [Principal] {
+  private var allPrincipals: [Principal] {
     world.machines.map(Principal.replica) + world.clients.map { .client($0.id) }
   }
 
   /// A partition that isolates the leader with some clients, so that it keeps acting as leader.
-  private var desertion: Command {
+  private var leaderPartition: Command {
     mutating get {
-      let leader = world.machines.last { world.summary(of: $0).leads } ?? ReplicaID(0)
+      let leader = world.machines.last { world.summary(of: $0).isLeader } ?? ReplicaID(0)
       let clients = world.clients.map { Principal.client($0.id) }.filter { _ in
         randomSource.chance(50)
       }
-      let others = everybody.filter { $0 != .replica(leader) && !clients.contains($0) }
+      let others = allPrincipals.filter { $0 != .replica(leader) && !clients.contains($0) }
       return .partition([[.replica(leader)] + clients, others])
     }
   }
 
-  private enum Act {
-    case ask, deliver, pass, drop, duplicate, fire, part, join, stop, start
+  private enum Action {
+    case request, deliver, advanceTime, drop, duplicate, fireTimer, partition, heal, crash, restart
   }
 
-  private static let acts: [RandomSource.WeightedChoice<Act>] = [
-    .init(14, .ask), .init(60, .deliver), .init(3, .pass), .init(10, .drop), .init(4, .duplicate),
-    .init(9, .fire), .init(3, .part), .init(2, .join), .init(3, .stop), .init(5, .start),
+  private static let actions: [RandomSource.WeightedChoice<Action>] = [
+    .init(14, .request), .init(60, .deliver), .init(3, .advanceTime), .init(10, .drop),
+    .init(4, .duplicate),
+    .init(9, .fireTimer), .init(3, .partition), .init(2, .heal), .init(3, .crash),
+    .init(5, .restart),
   ]
 
   private static var roundCount: Int { 160 }
 
   package mutating func injectFaults() {
-    for _ in 0..<Self.roundCount where world.violations.isEmpty { act() }
+    for _ in 0..<Self.roundCount where world.violations.isEmpty { performRandomAction() }
   }
 
-  private mutating func act() {
+  private mutating func performRandomAction() {
     let messages = world.inFlight
-    let message = messages.isEmpty ? nil : randomSource.one(of: messages)
+    let message = messages.isEmpty ? nil : randomSource.element(of: messages)
     let reference = message.map { MessageReference.number($0.id) }
-    let replica = randomSource.one(of: world.machines)
-    switch randomSource.draw(from: Self.acts) {
-    case .ask:
+    let replica = randomSource.element(of: world.machines)
+    switch randomSource.draw(from: Self.actions) {
+    case .request:
       let client = ClientID(randomSource.below(world.configuration.clientCount))
       trial.attempt(.request(client, .append(key: "x", value: "\(client.index)")))
     case .deliver: if let reference { trial.attempt(.deliver(reference)) }
-    case .pass: trial.attempt(.run(.milliseconds(randomSource.number(1...200))))
+    case .advanceTime: trial.attempt(.run(.milliseconds(randomSource.number(1...200))))
     case .drop: if let reference { trial.attempt(.drop(reference)) }
     case .duplicate: if let reference { trial.attempt(.duplicate(reference)) }
-    case .fire:
+    case .fireTimer:
       let names: [TimerName] = [.viewChange, .viewChange, .resend, .idle]
-      trial.attempt(.fire(.replica(replica), randomSource.one(of: names)))
-    case .part:
-      trial.attempt(randomSource.chance(60) ? desertion : randomSource.partition(of: everybody))
-    case .join: trial.attempt(.heal(nil))
-    case .stop:
+      trial.attempt(.fire(.replica(replica), randomSource.element(of: names)))
+    case .partition:
+      trial.attempt(
+        randomSource.chance(60) ? leaderPartition : randomSource.partition(of: allPrincipals))
+    case .heal: trial.attempt(.heal(nil))
+    case .crash:
       // A recovering replica counts as crashed, and at most f replicas may be down at once.
-      let down = world.cluster.replicaCount - world.correct.count
-      if down < world.cluster.faultsTolerated { trial.attempt(.crash(replica)) }
-    case .start:
+      let downCount = world.cluster.replicaCount - world.correct.count
+      if downCount < world.cluster.faultsTolerated { trial.attempt(.crash(replica)) }
+    case .restart:
       guard let crashed = world.machines.first(where: world.isCrashed) else { return }
-      let forgets = world.settings.protocol.hasRecovery && randomSource.chance(50)
-      trial.attempt(forgets ? .restartEmpty(crashed) : .restart(crashed))
+      let losesDisk = world.settings.protocol.hasRecovery && randomSource.chance(50)
+      trial.attempt(losesDisk ? .restartEmpty(crashed) : .restart(crashed))
     }
   }
 }
@@ -108,40 +111,43 @@ extension Trial {
   mutating func checkCrashTolerantLiveness(until isOver: () -> Bool) {
     // A recovering replica cannot lead, so several views in a row may fail, and each failure
     // doubles the timeout.
-    let longest = world.machines.map { world.wait(of: $0).microseconds }.max() ?? 0
-    let bound = Duration.seconds(400).microseconds + longest << 4
-    let end = world.now + Duration(microseconds: bound)
+    let longestTimeout = world.machines.map { world.currentTimeout(of: $0).microseconds }.max() ?? 0
+    let timeLimit = Duration.seconds(400).microseconds + longestTimeout << 4
+    let end = world.now + Duration(microseconds: timeLimit)
     attempt(.load(every: .milliseconds(900)))
     attempt(.run(.seconds(20)))
-    var isAsking = true
-    while world.now < end, world.violations.isEmpty, apart != nil {
-      isGivenUp = world.step >= Self.mostSteps || isOver()
-      if isGivenUp { return }
+    var isLoadRunning = true
+    while world.now < end, world.violations.isEmpty, missingProgress != nil {
+      isAbandoned = world.step >= Self.maxSteps || isOver()
+      if isAbandoned { return }
       attempt(.run(.seconds(1)))
       // A lagging replica notices its gap at the next request. The last commit is announced without
       // a further request, so the load can stop.
-      if isAsking, world.clients.allSatisfy({ $0.outstanding == nil }) {
+      if isLoadRunning, world.clients.allSatisfy({ $0.outstanding == nil }) {
         attempt(.load(every: nil))
-        isAsking = false
+        isLoadRunning = false
       }
     }
-    guard world.violations.isEmpty, let apart else { return }
-    unsettled = apart
+    guard world.violations.isEmpty, let missingProgress else { return }
+    livenessFailure = missingProgress
   }
 
   /// The failure to report if a request is unanswered or a correct replica lags behind another;
   /// otherwise nil.
-  private var apart: LivenessFailure? {
+  private var missingProgress: LivenessFailure? {
     if let request = world.clients.compactMap(\.outstanding).first {
       return LivenessFailure(
         condition: .accepted(RequestName(request), result: nil),
         sentence: "\(request) is still unanswered long after the faults stopped (\(world))")
     }
-    let last = world.correct.map(world.lastExecuted).max() ?? .zero
-    guard world.correct.contains(where: { world.lastExecuted(of: $0) < last }) else { return nil }
+    let highestExecuted = world.correct.map(world.lastExecuted).max() ?? .zero
+    guard world.correct.contains(where: { world.lastExecuted(of: $0) < highestExecuted }) else {
+      return nil
+    }
     return LivenessFailure(
-      condition: .executed(last, nil, .allCorrect),
-      sentence: "a replica has still not executed \(last.label) long after the faults stopped "
+      condition: .executed(highestExecuted, nil, .allCorrect),
+      sentence:
+        "a replica has still not executed \(highestExecuted.label) long after the faults stopped "
         + "(\(world))")
   }
 }

@@ -4,25 +4,28 @@
 /// single elements. No single element can be removed from the result.
 struct DeltaDebugger<Element: Sendable>: Sendable {
   /// The shortest list that has passed the test.
-  private(set) var kept: [Element]
+  private(set) var shortestPassing: [Element]
   /// The start and length of the range that the next candidate leaves out.
   private var (start, size): (Int, Int)
   /// Whether the current pass has shortened the list.
   private var hasShrunk: Bool = false
 
   init(_ elements: [Element]) {
-    kept = elements
+    shortestPassing = elements
     (start, size) = (0, max(1, elements.count / 2))
   }
 
   /// The list to test next, or nil when minimisation is complete.
   var candidate: [Element]? {
-    start < kept.count ? Array(kept[..<start] + kept[min(start + size, kept.count)...]) : nil
+    start < shortestPassing.count
+      ? Array(
+        shortestPassing[..<start] + shortestPassing[min(start + size, shortestPassing.count)...])
+      : nil
   }
 
   /// Records that the candidate passed the test, and keeps only the elements that the test used.
   mutating func accept(_ used: [Element]) {
-    (kept, hasShrunk) = (used, true)
+    (shortestPassing, hasShrunk) = (used, true)
     startNextPassIfDue()
   }
 
@@ -33,7 +36,7 @@ struct DeltaDebugger<Element: Sendable>: Sendable {
   }
 
   private mutating func startNextPassIfDue() {
-    guard start >= kept.count, size > 1 || hasShrunk else { return }
+    guard start >= shortestPassing.count, size > 1 || hasShrunk else { return }
     (start, size, hasShrunk) = (0, max(1, size / 2), false)
   }
 }

@@ -4,13 +4,13 @@ internal import Simulation
 /// Shortens a failing random walk by leaving out commands for as long as it fails in the same way.
 package struct Minimiser: Sendable {
   private let outcome: WalkOutcome
-  private let limit: Int
+  private let maxReplays: Int
   /// The number of replays so far.
-  package private(set) var plays = 0
+  package private(set) var replayCount = 0
 
-  private init(_ outcome: WalkOutcome, limit: Int) {
+  private init(_ outcome: WalkOutcome, maxReplays: Int) {
     self.outcome = outcome
-    self.limit = limit
+    self.maxReplays = maxReplays
   }
 
   /// Returns an outcome with fewer commands that violates the same invariant, or that also fails
@@ -19,25 +19,26 @@ package struct Minimiser: Sendable {
   /// After `maxReplays` replays, or when `isOver` returns true, the result is the shortest run
   /// found so far.
   package static func minimised(
-    _ outcome: WalkOutcome, plays limit: Int = 2_000, until isOver: () -> Bool = { false }
+    _ outcome: WalkOutcome, maxReplays limit: Int = 2_000, until isOver: () -> Bool = { false }
   ) -> WalkOutcome {
-    guard !outcome.isFine else { return outcome }
-    var minimiser = Minimiser(outcome, limit: limit)
+    guard !outcome.isSuccess else { return outcome }
+    var minimiser = Minimiser(outcome, maxReplays: limit)
     return minimiser.search(until: isOver)
   }
 
   private mutating func search(until isOver: () -> Bool) -> WalkOutcome {
-    let faults = Array(outcome.commands.prefix(outcome.faultCommands))
+    let faults = Array(outcome.commands.prefix(outcome.faultCommandCount))
     // Message IDs change when commands are removed, so refer to messages by their content.
-    let described = Self.described(faults, in: outcome.configuration)
-    guard var best = play(described, until: isOver) ?? play(faults, until: isOver) else {
+    let describedCommands = Self.withMessageDescriptions(faults, in: outcome.configuration)
+    guard var best = replay(describedCommands, until: isOver) ?? replay(faults, until: isOver)
+    else {
       return outcome
     }
-    var debugger: DeltaDebugger<Command> = DeltaDebugger(kept(best))
-    while plays < limit, !isOver(), let candidate = debugger.candidate {
-      if let trial = play(candidate, until: isOver) {
+    var debugger: DeltaDebugger<Command> = DeltaDebugger(removableCommands(of: best))
+    while replayCount < maxReplays, !isOver(), let candidate = debugger.candidate {
+      if let trial = replay(candidate, until: isOver) {
         best = trial
-        debugger.accept(kept(trial))
+        debugger.accept(removableCommands(of: trial))
       } else {
         debugger.reject()
       }
@@ -46,13 +47,13 @@ package struct Minimiser: Sendable {
   }
 
   /// Returns the commands that minimisation may remove: those before the faults stopped.
-  private func kept(_ trial: Trial) -> [Command] {
-    Array(trial.commands.prefix(trial.faultCommands ?? trial.commands.count))
+  private func removableCommands(of trial: Trial) -> [Command] {
+    Array(trial.commands.prefix(trial.faultCommandCount ?? trial.commands.count))
   }
 
   /// Replays the commands in a new simulation; returns nil if the failure does not recur.
-  private mutating func play(_ commands: [Command], until isOver: () -> Bool) -> Trial? {
-    plays += 1
+  private mutating func replay(_ commands: [Command], until isOver: () -> Bool) -> Trial? {
+    replayCount += 1
     var trial = Trial(outcome.configuration, mixed: outcome.isMixed)
     let invariant = outcome.violations.first?.invariant
     for command in commands {
@@ -61,24 +62,24 @@ package struct Minimiser: Sendable {
     }
     // The original violation may have occurred only in the recovery phase, after the faults
     // stopped.
-    guard invariant == nil || outcome.commands.count > outcome.faultCommands else { return nil }
+    guard invariant == nil || outcome.commands.count > outcome.faultCommandCount else { return nil }
     trial.recover(until: isOver)
     if let invariant {
       return trial.world.violations.contains { $0.invariant == invariant } ? trial : nil
     }
-    return trial.unsettled == nil ? nil : trial
+    return trial.livenessFailure == nil ? nil : trial
   }
 
   /// Replaces message IDs such as `#31` by descriptions such as `PREPARE R2>R3 v0 n1`, wherever
   /// both select the same message.
-  private static func described(
+  private static func withMessageDescriptions(
     _ commands: [Command], in configuration: Configuration
   ) -> [Command] {
     var trial = Trial(configuration)
     return commands.map { command in
-      let words = command.described(in: trial.world)
-      trial.attempt(words)
-      return words
+      let describedCommand = command.withMessageDescriptions(in: trial.world)
+      trial.attempt(describedCommand)
+      return describedCommand
     }
   }
 }

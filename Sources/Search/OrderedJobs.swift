@@ -8,7 +8,7 @@ protocol SearchTotals: Sendable {
   /// Whether `outcome` makes all later units of work unnecessary.
   static func endsSearch(_ outcome: Outcome) -> Bool
 
-  mutating func take(_ outcome: Outcome)
+  mutating func record(_ outcome: Outcome)
 }
 
 extension SearchTotals {
@@ -22,12 +22,12 @@ extension SearchTotals {
   ///   - work: Runs one unit. It should stop when its second argument returns true.
   mutating func run(
     _ units: StrideTo<Int>, jobs: Int, until isOver: @escaping (Self) -> Bool,
-    work: @Sendable (_ unit: Int, _ isNeedless: () -> Bool) -> Outcome
+    work: @Sendable (_ unit: Int, _ isCancelled: () -> Bool) -> Outcome
   ) {
     let queue: OrderedJobs<Self> = OrderedJobs(units, self, isOver)
     DispatchQueue.concurrentPerform(iterations: jobs) { _ in
-      while let (place, unit) = queue.begin() {
-        queue.end(place, work(unit) { queue.isNeedless(place) })
+      while let (position, unit) = queue.begin() {
+        queue.end(position, work(unit) { queue.isCancelled(position) })
       }
     }
     self = queue.result
@@ -43,12 +43,12 @@ private final class OrderedJobs<Totals: SearchTotals>: @unchecked Sendable {
   private var totals: Totals
   private let isOver: (Totals) -> Bool
   /// How many units have been handed out, and how many outcomes have been added to the totals.
-  private var (begun, taken): (Int, Int) = (0, 0)
+  private var (startedCount, recordedCount): (Int, Int) = (0, 0)
   /// The outcomes that are waiting for an earlier unit to finish, keyed by their unit's position.
-  private var early: [Int: Totals.Outcome] = [:]
+  private var pendingOutcomes: [Int: Totals.Outcome] = [:]
   /// The position of the earliest known outcome that ends the search, or `Int.max` if there is
   /// none.
-  private var last: Int = .max
+  private var finalPosition: Int = .max
 
   init(_ units: StrideTo<Int>, _ totals: Totals, _ isOver: @escaping (Totals) -> Bool) {
     self.units = units.makeIterator()
@@ -59,24 +59,28 @@ private final class OrderedJobs<Totals: SearchTotals>: @unchecked Sendable {
   var result: Totals { lock.sync { totals } }
 
   /// Returns the next unit of work and its position, or nil if no more units are needed.
-  func begin() -> (place: Int, unit: Int)? {
+  func begin() -> (position: Int, unit: Int)? {
     lock.sync {
-      guard last == .max, !isOver(totals), let unit = units.next() else { return nil }
-      begun += 1
-      return (begun - 1, unit)
+      guard finalPosition == .max, !isOver(totals), let unit = units.next() else { return nil }
+      startedCount += 1
+      return (startedCount - 1, unit)
     }
   }
 
   /// Whether the time is up, or an earlier unit has ended the search.
-  func isNeedless(_ place: Int) -> Bool { lock.sync { place > last || isOver(totals) } }
+  func isCancelled(_ position: Int) -> Bool {
+    lock.sync { position > finalPosition || isOver(totals) }
+  }
 
-  func end(_ place: Int, _ outcome: Totals.Outcome) {
+  func end(_ position: Int, _ outcome: Totals.Outcome) {
     lock.sync {
-      if Totals.endsSearch(outcome) { last = min(place, last) }
-      early[place] = outcome
-      while taken <= last, let outcome = early.removeValue(forKey: taken) {
-        totals.take(outcome)
-        taken += 1
+      if Totals.endsSearch(outcome) { finalPosition = min(position, finalPosition) }
+      pendingOutcomes[position] = outcome
+      while recordedCount <= finalPosition,
+        let outcome = pendingOutcomes.removeValue(forKey: recordedCount)
+      {
+        totals.record(outcome)
+        recordedCount += 1
       }
     }
   }

@@ -5,28 +5,28 @@ extension RandomSource {
   /// The message kinds that a random fault may withhold or drop.
   ///
   /// EPOCH is excluded, because adding it would change the runs that existing seeds produce.
-  static let kinds = Message.Kind.all(in: .pbft).filter { $0 != .epoch }
+  static let droppableKinds = Message.Kind.all(in: .pbft).filter { $0 != .epoch }
 
   /// Returns a Byzantine fault of a random kind, with a random parameter and target.
   package mutating func faultSpecification(in world: World) -> FaultSpecification {
-    faultSpecification(one(of: FaultKind.all(under: world.settings)), in: world)
+    faultSpecification(element(of: FaultKind.all(under: world.settings)), in: world)
   }
 
   /// Returns a Byzantine fault of the given kind, with a random parameter and target.
   mutating func faultSpecification(_ kind: FaultKind, in world: World) -> FaultSpecification {
     let replicas = world.machines
-    let optional: [Message.Kind] = Message.Kind.all(under: world.settings).filter(
+    let optionalKinds: [Message.Kind] = Message.Kind.all(under: world.settings).filter(
       Message.Kind.optional.contains)
     let parameter: FaultSpecification.Parameter? =
-      switch kind.form {
+      switch kind.parameterForm {
       case .none: nil
-      case .message: .message(one(of: Self.kinds + optional))
-      case .client: .client(one(of: world.clients).id)
+      case .message: .message(element(of: Self.droppableKinds + optionalKinds))
+      case .client: .client(element(of: world.clients).id)
       case .time: .time(.milliseconds(number(0...4_000)))
       case .count: .count(number(2...4))
       case .view: .view(View(number(1...9)))
-      case .replica: .replica(one(of: replicas))
-      case .words(let words): .word(one(of: words))
+      case .replica: .replica(element(of: replicas))
+      case .words(let words): .word(element(of: words))
       }
     let recipients = replicas.filter { _ in chance(50) }.map { Principal.replica($0) }
     let n = number(1...12)
@@ -48,7 +48,7 @@ extension RandomSource {
     }
     if world.settings.hasFastReads, chance(15) { return .writeAsRead }
     return switch below(8) {
-    case 0: .onlyTo(one(of: replicas))
+    case 0: .onlyTo(element(of: replicas))
     case 1: .mute
     case 2: .slow(.milliseconds(number(1...4_000)))
     case 3: .oldTimestamps
@@ -74,15 +74,15 @@ extension RandomSource {
       case 6: members
       default: members.filter { _ in chance(30) }
       }
-    var next: [ReplicaID] = members.filter { !leaving.contains($0) }
+    var nextMembers: [ReplicaID] = members.filter { !leaving.contains($0) }
     var joining: [ReplicaID] = []
     for machine in world.machines
-    where !members.contains(machine) && (next.count < 4 || machine == target || chance(30)) {
-      next.append(machine)
+    where !members.contains(machine) && (nextMembers.count < 4 || machine == target || chance(30)) {
+      nextMembers.append(machine)
       joining.append(machine)
     }
-    guard next != members, let cluster = Cluster(replicaCount: next.count),
-      next.count(where: { world.isFaulty($0) }) <= cluster.faultsTolerated
+    guard nextMembers != members, let cluster = Cluster(replicaCount: nextMembers.count),
+      nextMembers.count(where: { world.isFaulty($0) }) <= cluster.faultsTolerated
     else { return nil }
     return MembershipChange(for: world.members.epoch, joining: joining, leaving: leaving)
   }

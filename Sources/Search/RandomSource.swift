@@ -14,13 +14,15 @@ package struct RandomSource: Hashable, Sendable {
   mutating func seed() -> UInt64 { source.next() }
 
   /// Returns up to `count` randomly chosen elements, in their original order.
-  mutating func some<Element>(_ count: Int, of choices: [Element]) -> [Element] {
+  mutating func sample<Element>(_ count: Int, of choices: [Element]) -> [Element] {
     var chosen: [Element] = choices
     while chosen.count > max(count, 0) { chosen.remove(at: below(chosen.count)) }
     return chosen
   }
 
-  package mutating func one<Element>(of choices: some RandomAccessCollection<Element>) -> Element {
+  package mutating func element<Element>(of choices: some RandomAccessCollection<Element>)
+    -> Element
+  {
     choices[choices.index(choices.startIndex, offsetBy: below(choices.count))]
   }
 
@@ -31,30 +33,30 @@ package struct RandomSource: Hashable, Sendable {
   }
 
   /// Returns a partition command that randomly assigns each principal to one of two groups.
-  mutating func partition(of all: [Principal]) -> Command {
+  mutating func partition(of principals: [Principal]) -> Command {
     var sides: [[Principal]] = [[], []]
-    for end in all { sides[chance(50) ? 0 : 1].append(end) }
+    for principal in principals { sides[chance(50) ? 0 : 1].append(principal) }
     return .partition(sides)
   }
 
   /// A value to choose at random, with its weight relative to the other choices.
-  struct WeightedChoice<Act: Sendable>: Sendable {
+  struct WeightedChoice<Value: Sendable>: Sendable {
     let weight: Int
-    let act: Act
+    let value: Value
 
-    init(_ weight: Int, _ act: Act) {
+    init(_ weight: Int, _ value: Value) {
       self.weight = weight
-      self.act = act
+      self.value = value
     }
   }
 
   /// Returns a random value from `table`, with a probability proportional to its weight.
-  mutating func draw<Act>(from table: [WeightedChoice<Act>]) -> Act {
-    var left = below(table.reduce(0) { $0 + $1.weight })
+  mutating func draw<Value>(from table: [WeightedChoice<Value>]) -> Value {
+    var remainingWeight = below(table.reduce(0) { $0 + $1.weight })
     for choice in table.dropLast() {
-      if left < choice.weight { return choice.act }
-      left -= choice.weight
+      if remainingWeight < choice.weight { return choice.value }
+      remainingWeight -= choice.weight
     }
-    return table[table.count - 1].act
+    return table[table.count - 1].value
   }
 }

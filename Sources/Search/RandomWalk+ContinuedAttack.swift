@@ -5,29 +5,36 @@ internal import Simulation
 extension RandomWalk {
   /// Performs one random Byzantine action, then runs the simulation for `duration`.
   mutating func attack(for duration: Duration) {
-    let attacker: ReplicaID = randomSource.one(of: faulty)
-    if randomSource.chance(25) { forgeForLaterView(attacker) } else { lie(attacker) }
+    let attacker: ReplicaID = randomSource.element(of: byzantineReplicas)
+    if randomSource.chance(25) {
+      forgeForLaterView(attacker)
+    } else {
+      performByzantineAction(by: attacker)
+    }
     attempt(.run(duration))
   }
 
   /// Sends Byzantine VIEW-CHANGEs for the next views, then usually makes the correct replicas time
   /// out.
   mutating func attackViewChange() {
-    for attacker in faulty where randomSource.chance(70) { sendViewChangesAhead(attacker) }
+    for attacker in byzantineReplicas where randomSource.chance(70) {
+      sendViewChangesAhead(attacker)
+    }
     guard randomSource.chance(80) else { return }
-    for replica in trial.correct where replica.isActive {
+    for replica in trial.correctReplicas where replica.isActive {
       attempt(.fire(.replica(replica.id), .viewChange))
     }
   }
 
   private mutating func forgeForLaterView(_ attacker: ReplicaID) {
-    let present: View = trial.highestView
-    let view: View = View(present.place + randomSource.number(0...3), in: present.epoch)
+    let currentView: View = trial.highestView
+    let view: View = View(
+      currentView.numberInEpoch + randomSource.number(0...3), in: currentView.epoch)
     let n: SequenceNumber = world.summary(of: attacker).lastExecuted.next
     let content: Forgery.Content =
       switch randomSource.below(5) {
       case 0: .newView(view, from: [attacker], emptyO: true)
-      case 1: .prepare(view, n, digest())
+      case 1: .prepare(view, n, randomDigest())
       case 2: .status(view)
       default: .viewChange(view, stable: nil, prepared: [])
       }
@@ -42,22 +49,22 @@ extension RandomWalk {
   /// With MACs the primary's copy is valid only for the primary, so the other backups depend on the
   /// witnesses. The witnesses then receive a VIEW-CHANGE for a still later view.
   private mutating func sendViewChangesAhead(_ attacker: ReplicaID) {
-    let (present, members): (View, Membership) = (trial.highestView, world.members)
+    let (currentView, members): (View, Membership) = (trial.highestView, world.members)
     let views: [View] = (1...members.cluster.faultsTolerated + 1).map {
-      View(present.place + $0, in: present.epoch)
+      View(currentView.numberInEpoch + $0, in: currentView.epoch)
     }
     let primaries: [ReplicaID] = views.map(members.primary)
     let witnesses: [ReplicaID] = members.replicas.filter {
       $0 != attacker && !primaries.contains($0) && randomSource.chance(90)
     }
     // A replica's view never decreases, so an attacker that is ahead restarts with an empty disk.
-    if world.summary(of: attacker).view > present {
+    if world.summary(of: attacker).view > currentView {
       attempt(.crash(attacker))
       attempt(.restartEmpty(attacker))
     }
     for (view, primary) in zip(views, primaries) {
       attempt(.misbehave(attacker, FaultSpecification(.privateViewChange)))
-      for _ in 0...view.place where world.summary(of: attacker).view < view {
+      for _ in 0...view.numberInEpoch where world.summary(of: attacker).view < view {
         attempt(.fire(.replica(attacker), .viewChange))
       }
       deliverViewChange(of: attacker, for: view, to: [primary])
@@ -66,13 +73,13 @@ extension RandomWalk {
       deliverViewChange(of: attacker, for: view, to: witnesses)
     }
     attempt(.silence(attacker))
-    let later: View = View(present.place + views.count + 1, in: present.epoch)
+    let laterView: View = View(currentView.numberInEpoch + views.count + 1, in: currentView.epoch)
     for witness in witnesses {
       attempt(
         .forge(
           Forgery(
             from: attacker, to: .replica(witness),
-            content: .viewChange(later, stable: nil, prepared: []))))
+            content: .viewChange(laterView, stable: nil, prepared: []))))
     }
     attempt(.run(Duration(microseconds: 2 * world.configuration.mostLatency.microseconds)))
   }
@@ -83,9 +90,10 @@ extension RandomWalk {
     of attacker: ReplicaID, for view: View, to receivers: [ReplicaID]
   ) {
     for receiver in receivers {
-      let only: MessageFilter = MessageFilter(.viewChange, views: view...view)
+      let filter: MessageFilter = MessageFilter(.viewChange, views: view...view)
       attempt(
-        .each(.deliver, LinkPattern(from: .replica(attacker), to: .replica(receiver), only: only)))
+        .each(.deliver, LinkPattern(from: .replica(attacker), to: .replica(receiver), only: filter))
+      )
     }
     for copy in world.inFlight where copy.from == .replica(attacker) {
       attempt(.drop(.number(copy.id)))

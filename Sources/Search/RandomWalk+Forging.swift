@@ -5,16 +5,16 @@ internal import Simulation
 extension RandomWalk {
   mutating func forge(_ replica: ReplicaID) {
     if randomSource.chance(4) { return forgeReply(replica) }
-    if let fetching = fetching(from: replica), randomSource.chance(40) {
-      let sequence = fetching.wanted.sequence
+    if let fetcher = replicaFetchingState(otherThan: replica), randomSource.chance(40) {
+      let sequence = fetcher.transfer.sequence
       return attempt(
         .forge(
-          Forgery(from: replica, to: .replica(fetching.id), content: .dataState(sequence))))
+          Forgery(from: replica, to: .replica(fetcher.id), content: .dataState(sequence))))
     }
     let forgery = Forgery(
-      from: replica, to: .replica(randomSource.one(of: replicas)),
-      claim: randomSource.chance(5) ? randomSource.one(of: replicas) : nil,
-      content: content(of: replica))
+      from: replica, to: .replica(randomSource.element(of: replicas)),
+      claim: randomSource.chance(5) ? randomSource.element(of: replicas) : nil,
+      content: randomForgeryContent(of: replica))
     guard forgery.to != .replica(replica) else { return }
     attempt(.forge(forgery))
     // Often send the same forgery to all other replicas.
@@ -29,11 +29,11 @@ extension RandomWalk {
 
   /// Returns the first other replica with a state transfer in progress, together with that
   /// transfer.
-  private func fetching(
-    from replica: ReplicaID
-  ) -> (id: ReplicaID, wanted: Replica.Transfer)? {
+  private func replicaFetchingState(
+    otherThan replica: ReplicaID
+  ) -> (id: ReplicaID, transfer: Replica.Transfer)? {
     for other in world.pbftReplicas where other.id != replica {
-      if let wanted = other.transfer { return (other.id, wanted) }
+      if let transfer = other.transfer { return (other.id, transfer) }
     }
     return nil
   }
@@ -51,51 +51,54 @@ extension RandomWalk {
 
   /// Returns a random view in the epoch of `current` or an earlier one, numbered at most three
   /// above `current` within its epoch.
-  private mutating func view(near known: View) -> View {
-    let places: Int = known.place + 4
-    let index: Int = randomSource.number(0...(known.epoch + 1) * places - 1)
-    return View(index % places, in: index / places)
+  private mutating func view(near current: View) -> View {
+    let viewsPerEpoch: Int = current.numberInEpoch + 4
+    let index: Int = randomSource.number(0...(current.epoch + 1) * viewsPerEpoch - 1)
+    return View(index % viewsPerEpoch, in: index / viewsPerEpoch)
   }
 
-  private mutating func content(of replica: ReplicaID) -> Forgery.Content {
-    let known = world.summary(of: replica)
-    let high: Int = known.watermarks?.upperBound.number ?? 0
-    let view: View = randomSource.chance(80) ? known.view : view(near: known.view)
+  private mutating func randomForgeryContent(of replica: ReplicaID) -> Forgery.Content {
+    let summary = world.summary(of: replica)
+    let highWatermark: Int = summary.watermarks?.upperBound.number ?? 0
+    let view: View = randomSource.chance(80) ? summary.view : view(near: summary.view)
     let n = SequenceNumber(
       randomSource.chance(85)
-        ? known.lastExecuted.number + randomSource.number(0...2)
-        : randomSource.number(-1...high + 9))
-    if world.settings.forwardsDecisions, randomSource.chance(10) { return .decided(n, digest()) }
+        ? summary.lastExecuted.number + randomSource.number(0...2)
+        : randomSource.number(-1...highWatermark + 9))
+    if world.settings.forwardsDecisions, randomSource.chance(10) {
+      return .decided(n, randomDigest())
+    }
     switch randomSource.below(16) {
-    case 0..<4: return .prePrepare(view, n, digest())
-    case 4..<7: return .prepare(view, n, digest())
-    case 7..<10: return .commit(view, n, digest())
+    case 0..<4: return .prePrepare(view, n, randomDigest())
+    case 4..<7: return .prepare(view, n, randomDigest())
+    case 7..<10: return .commit(view, n, randomDigest())
     case 10:
       return .checkpoint(
-        SequenceNumber(randomSource.number(0...8) * world.settings.checkpointInterval), digest())
+        SequenceNumber(randomSource.number(0...8) * world.settings.checkpointInterval),
+        randomDigest())
     case 11:
-      let client = randomSource.one(of: clients)
+      let client = randomSource.element(of: clients)
       return .request(RequestName(client, Timestamp(randomSource.number(1...4))))
     case 12: return .status(view)
     case 13:
       let claims =
         randomSource.chance(50)
-        ? [] : [Forgery.ClaimedProof(n, View(randomSource.number(0...2)), digest())]
+        ? [] : [Forgery.ClaimedProof(n, View(randomSource.number(0...2)), randomDigest())]
       let interval = world.settings.checkpointInterval
       let stable =
         randomSource.chance(75)
         ? nil
         : Forgery.ClaimedCheckpoint(SequenceNumber(randomSource.number(0...8) * interval), .bogus)
       return .viewChange(
-        View(randomSource.number(0...known.view.number + 4)), stable: stable, prepared: claims)
+        View(randomSource.number(0...summary.view.number + 4)), stable: stable, prepared: claims)
     case 14:
       let members = replicas.filter { _ in randomSource.chance(70) }
       return .newView(view, from: members, emptyO: randomSource.chance(50))
-    default: return randomSource.chance(50) ? .fetch(n, digest()) : .data(n, digest())
+    default: return randomSource.chance(50) ? .fetch(n, randomDigest()) : .data(n, randomDigest())
     }
   }
 
-  mutating func digest() -> DigestName {
+  mutating func randomDigest() -> DigestName {
     switch randomSource.below(10) {
     case 0: return .null
     case 1: return .bogus

@@ -7,7 +7,7 @@ extension RandomWalk {
   typealias RandomAction = @Sendable (_ walk: inout RandomWalk) -> Void
 
   /// The faults that can affect a single message, with their weights.
-  private static let mishaps:
+  private static let messageFaults:
     [RandomSource.WeightedChoice<@Sendable (inout RandomWalk, MessageReference) -> Void>] = [
       .init(2) { $0.attempt(.drop($1)) },
       .init(2) { $0.attempt(.hold($1)) },
@@ -17,46 +17,48 @@ extension RandomWalk {
       .init(5) { $0.attempt(.deliver($1)) },
     ]
 
-  mutating func disturbMessage() {
+  mutating func injectMessageFault() {
     let messages = world.inFlight
     guard !messages.isEmpty else { return }
-    let id = randomSource.one(of: messages).id
+    let id = randomSource.element(of: messages).id
     if randomSource.chance(10) {
       // The network can also duplicate a message that was delivered long ago.
       attempt(.duplicate(.number(max(1, id - randomSource.below(80)))))
     } else {
-      randomSource.draw(from: Self.mishaps)(&self, .number(id))
+      randomSource.draw(from: Self.messageFaults)(&self, .number(id))
     }
   }
 
-  mutating func disturbLink() {
-    let from = randomSource.one(of: everybody)
-    let to: Principal? = randomSource.chance(50) ? nil : .replica(randomSource.one(of: replicas))
+  mutating func injectLinkFault() {
+    let from = randomSource.element(of: allPrincipals)
+    let to: Principal? =
+      randomSource.chance(50) ? nil : .replica(randomSource.element(of: replicas))
     let pattern = LinkPattern(from: from, to: to, bothWays: randomSource.chance(40))
-    if isSubtle, randomSource.chance(50) { return disturbSubtly(pattern) }
+    if usesFineGrainedFaults, randomSource.chance(50) { return injectFineGrainedFault(pattern) }
     switch randomSource.below(10) {
     case 0..<2: attempt(.cut(pattern))
     case 2..<4: attempt(.holdLink(pattern))
     case 4..<6: attempt(.delay(pattern, by: .milliseconds(randomSource.number(50...3_000))))
     case 6..<9: attempt(.lose(pattern, percent: randomSource.number(5...60)))
-    default: attempt(randomSource.partition(of: everybody))
+    default: attempt(randomSource.partition(of: allPrincipals))
     }
   }
 
   /// Injects a fault that affects only some messages on a link, or changes one replica's timeout.
-  private mutating func disturbSubtly(_ pattern: LinkPattern) {
-    let some = LinkPattern(
+  private mutating func injectFineGrainedFault(_ pattern: LinkPattern) {
+    let oneKindPattern = LinkPattern(
       from: pattern.from, to: pattern.to, bothWays: pattern.bothWays,
-      only: MessageFilter(randomSource.one(of: RandomSource.kinds)))
+      only: MessageFilter(randomSource.element(of: RandomSource.droppableKinds)))
     switch randomSource.below(8) {
-    case 0..<2: attempt(.lose(some, percent: randomSource.number(20...100)))
-    case 2: attempt(.holdLink(some))
-    case 3: attempt(.delay(some, by: .milliseconds(randomSource.number(50...3_000))))
+    case 0..<2: attempt(.lose(oneKindPattern, percent: randomSource.number(20...100)))
+    case 2: attempt(.holdLink(oneKindPattern))
+    case 3: attempt(.delay(oneKindPattern, by: .milliseconds(randomSource.number(50...3_000))))
     case 4..<6: attempt(.jitter(pattern, upTo: .milliseconds(randomSource.number(50...1_000))))
     case 6: attempt(.duplicateLink(pattern, percent: randomSource.number(5...60)))
     default:
       attempt(
-        .timeout(randomSource.one(of: replicas), .milliseconds(randomSource.number(500...5_000))))
+        .timeout(
+          randomSource.element(of: replicas), .milliseconds(randomSource.number(500...5_000))))
     }
   }
 
@@ -68,7 +70,7 @@ extension RandomWalk {
       for replica in replicas { attempt(.restart(replica)) }
       return
     }
-    let replica = randomSource.one(of: replicas)
+    let replica = randomSource.element(of: replicas)
     attempt(world.isCrashed(replica) ? .restart(replica) : .crash(replica))
   }
 }

@@ -14,7 +14,7 @@ extension RandomWalk {
     settings.usesMACs = randomSource.chance(60)
     if settings.usesMACs {
       settings.signsRequests = randomSource.chance(30)
-      settings.keyRefresh = randomSource.one(of: [nil, .seconds(2), .seconds(4), .seconds(10)])
+      settings.keyRefresh = randomSource.element(of: [nil, .seconds(2), .seconds(4), .seconds(10)])
     }
     settings.executesTentatively = randomSource.chance(55)
     settings.hasFastReads = settings.outstanding == 1 && randomSource.chance(65)
@@ -30,23 +30,23 @@ extension RandomWalk {
     guard world.settings.hasOptimisations else { return append }
     return switch randomSource.below(10) {
     case 0..<4: .get(key: "x")
-    case 4..<6: .put(key: "x", value: randomSource.one(of: ["a", "b"]))
+    case 4..<6: .put(key: "x", value: randomSource.element(of: ["a", "b"]))
     default: append
     }
   }
 
   /// Injects a fault that matters only when MACs or optimisations are enabled.
-  mutating func disturbOptimisations(at target: ReplicaID) {
+  mutating func injectOptimisationFault(at target: ReplicaID) {
     switch randomSource.below(6) {
-    case 0: attempt(.fire(.replica(randomSource.one(of: replicas)), .keyRefresh))
+    case 0: attempt(.fire(.replica(randomSource.element(of: replicas)), .keyRefresh))
     case 1: loseCommits()
     case 2:
-      let kind: Message.Kind = randomSource.one(of: Message.Kind.optional + [.viewChange])
+      let kind: Message.Kind = randomSource.element(of: Message.Kind.optional + [.viewChange])
       attempt(
         .lose(LinkPattern(from: nil, to: .replica(target), only: MessageFilter(kind)), percent: 100)
       )
     default:
-      let client: ClientID = randomSource.one(of: clients)
+      let client: ClientID = randomSource.element(of: clients)
       if world.clients[client.index].queue.isEmpty { attempt(.request(client, .get(key: "x"))) }
     }
   }
@@ -54,7 +54,7 @@ extension RandomWalk {
   /// Drops all COMMITs of a request and forces a view change, so that replicas roll back the
   /// tentative execution.
   private mutating func loseCommits() {
-    request()
+    submitRandomRequest()
     attempt(.lose(LinkPattern(from: nil, to: nil, only: MessageFilter(.commit)), percent: 100))
     attempt(.run(Duration(microseconds: 4 * world.configuration.mostLatency.microseconds)))
     for replica in world.members.replicas where randomSource.chance(85) {

@@ -5,12 +5,14 @@ internal import Simulation
 ///
 /// Evenly spread faults rarely leave a replica lagging just when its role changes.
 extension RandomWalk {
-  private typealias AimedAction = @Sendable (_ walk: inout RandomWalk, _ target: ReplicaID) -> Void
+  private typealias TargetedAction =
+    @Sendable (_ walk: inout RandomWalk, _ target: ReplicaID) -> Void
 
-  private static let aimedActions: [RandomSource.WeightedChoice<AimedAction>] = [
-    .init(24) { walk, _ in walk.requestFromAll() },
-    .init(14) { $0.loseOneKind(at: $1) },
-    .init(4) { walk, _ in walk.loseOneKind(at: walk.randomSource.one(of: walk.replicas)) },
+  private static let targetedActions: [RandomSource.WeightedChoice<TargetedAction>] = [
+    .init(24) { walk, _ in walk.submitRequestWithEarlyRetry() },
+    .init(14) { $0.dropOneMessageKind(at: $1) },
+    .init(4) { walk, _ in walk.dropOneMessageKind(at: walk.randomSource.element(of: walk.replicas))
+    },
     .init(12) { $0.reconfigure(around: $1) },
     .init(4) { $0.abandonProposal(seenBy: $1) },
     .init(3) { walk, _ in walk.voteForFarCheckpoint() },
@@ -18,7 +20,7 @@ extension RandomWalk {
     .init(3) { walk, _ in walk.attempt(.heal(nil)) },
     .init(10) { walk, _ in walk.attempt(.run(.milliseconds(walk.randomSource.number(500...2_500))))
     },
-    .init(22) { walk, _ in walk.randomSource.draw(from: RandomWalk.rounds)(&walk) },
+    .init(22) { walk, _ in walk.randomSource.draw(from: RandomWalk.roundActions)(&walk) },
   ]
 
   /// Randomises the cluster size, spare replicas, request pipelining and clock skew of a
@@ -28,10 +30,10 @@ extension RandomWalk {
   ) {
     let size: Int =
       randomSource.chance(1)
-      ? randomSource.one(of: [10, 16]) : randomSource.one(of: [4, 4, 4, 5, 6, 7, 7, 7])
+      ? randomSource.element(of: [10, 16]) : randomSource.element(of: [4, 4, 4, 5, 6, 7, 7, 7])
     configuration.settings.cluster = Cluster(replicaCount: size) ?? .four
-    configuration.settings.spare = min(16 - size, randomSource.one(of: [1, 1, 2, 4]))
-    configuration.settings.outstanding = randomSource.one(of: [1, 1, 2, 3])
+    configuration.settings.spare = min(16 - size, randomSource.element(of: [1, 1, 2, 4]))
+    configuration.settings.outstanding = randomSource.element(of: [1, 1, 2, 3])
     configuration.settings.keepsOrder =
       configuration.settings.outstanding == 1 || randomSource.chance(70)
     // The additional client is mostly idle, so that it stays in epoch 0.
@@ -44,12 +46,12 @@ extension RandomWalk {
   }
 
   /// Injects faults until the rounds are used up or an invariant is violated.
-  package mutating func injectAimedFaults() {
-    let target: ReplicaID = randomSource.one(of: replicas)
+  package mutating func injectTargetedFaults() {
+    let target: ReplicaID = randomSource.element(of: replicas)
     for _ in 0..<randomSource.number(10...50) where world.violations.isEmpty {
-      randomSource.draw(from: Self.aimedActions)(&self, target)
+      randomSource.draw(from: Self.targetedActions)(&self, target)
       if world.settings.hasOptimisations, randomSource.chance(30) {
-        disturbOptimisations(at: target)
+        injectOptimisationFault(at: target)
       }
       attempt(.run(.milliseconds(randomSource.number(0...200))))
     }
@@ -57,7 +59,7 @@ extension RandomWalk {
 
   /// Submits a request and often fires the client's retry timer, so that the backups receive the
   /// request too.
-  private mutating func requestFromAll() {
+  private mutating func submitRequestWithEarlyRetry() {
     let client: ClientID = ClientID(randomSource.below(world.configuration.clientCount - 1))
     guard world.clients[client.index].queue.isEmpty else { return }
     attempt(.request(client, randomOperation(of: client)))
@@ -66,8 +68,8 @@ extension RandomWalk {
     }
   }
 
-  private mutating func loseOneKind(at replica: ReplicaID) {
-    let kind: Message.Kind = randomSource.one(
+  private mutating func dropOneMessageKind(at replica: ReplicaID) {
+    let kind: Message.Kind = randomSource.element(
       of: randomSource.chance(60)
         ? [.prePrepare, .checkpoint, .newView, .epoch]
         : Message.Kind.all(in: world.settings.protocol))
@@ -90,7 +92,7 @@ extension RandomWalk {
   /// Interrupts a request with a view change, so that `target` holds votes for an abandoned
   /// proposal.
   private mutating func abandonProposal(seenBy target: ReplicaID) {
-    requestFromAll()
+    submitRequestWithEarlyRetry()
     attempt(
       .run(
         Duration(
@@ -103,11 +105,13 @@ extension RandomWalk {
 
   /// Makes all Byzantine replicas vote for the same nonexistent checkpoint, far ahead of the log.
   private mutating func voteForFarCheckpoint() {
-    let far: SequenceNumber = SequenceNumber(10_000 * world.settings.checkpointInterval)
-    for sender in faulty {
+    let farSequence: SequenceNumber = SequenceNumber(10_000 * world.settings.checkpointInterval)
+    for sender in byzantineReplicas {
       for receiver in replicas where receiver != sender {
         attempt(
-          .forge(Forgery(from: sender, to: .replica(receiver), content: .checkpoint(far, .bogus))))
+          .forge(
+            Forgery(from: sender, to: .replica(receiver), content: .checkpoint(farSequence, .bogus))
+          ))
       }
     }
   }

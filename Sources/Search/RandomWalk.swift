@@ -12,7 +12,7 @@ package struct RandomWalk: Sendable {
   /// The source of the walk's random choices.
   package var randomSource: RandomSource
   /// The replicas that are Byzantine from the start.
-  package let faulty: [ReplicaID]
+  package let byzantineReplicas: [ReplicaID]
 
   /// The client that is faulty from the start, if there is one; it does not count against f.
   package let faultyClient: ClientID?
@@ -42,16 +42,18 @@ package struct RandomWalk: Sendable {
     trial = Trial(configuration, mixed: isMixed, keepingTraceEvents: keepsTraceEvents)
     let cluster = configuration.settings.cluster
     let faultCount =
-      randomSource.one(of: [0, 1, 1, 1]) * randomSource.number(1...cluster.faultsTolerated)
-    var others = cluster.replicas
+      randomSource.element(of: [0, 1, 1, 1]) * randomSource.number(1...cluster.faultsTolerated)
+    var candidates = cluster.replicas
     var faulty: [ReplicaID] = []
     for _ in 0..<faultCount {
       // Favour the first primary, because it is the most interesting replica to make Byzantine.
-      let first = configuration.settings.primary(of: View(0))
-      let place = others.firstIndex(of: first).flatMap { randomSource.chance(40) ? $0 : nil }
-      faulty.append(others.remove(at: place ?? randomSource.below(others.count)))
+      let firstPrimary = configuration.settings.primary(of: View(0))
+      let primaryIndex = candidates.firstIndex(of: firstPrimary).flatMap {
+        randomSource.chance(40) ? $0 : nil
+      }
+      faulty.append(candidates.remove(at: primaryIndex ?? randomSource.below(candidates.count)))
     }
-    self.faulty = faulty
+    self.byzantineReplicas = faulty
     let count = configuration.clientCount
     faultyClient = count > 1 && randomSource.chance(30) ? ClientID(randomSource.below(count)) : nil
     self.randomSource = randomSource
@@ -59,7 +61,7 @@ package struct RandomWalk: Sendable {
       // Mark the replica as faulty at once, so that its early messages do not count as those of a
       // correct replica.
       attempt(.misbehave(replica, FaultSpecification(.byHand)))
-      behave(replica)
+      chooseBehaviour(for: replica)
     }
     if let faultyClient {
       attempt(.misbehaveClient(faultyClient, self.randomSource.clientFault(in: world)))
@@ -71,30 +73,31 @@ package struct RandomWalk: Sendable {
     self.trial = trial
     seed = trial.world.configuration.seed
     randomSource = RandomSource(~seed &+ 1)
-    let known: [ReplicaID] = trial.world.machines.filter(trial.world.isFaulty)
-    faulty = known.isEmpty ? [trial.world.members.primary(of: trial.highestView)] : known
+    let alreadyFaulty: [ReplicaID] = trial.world.machines.filter(trial.world.isFaulty)
+    byzantineReplicas =
+      alreadyFaulty.isEmpty ? [trial.world.members.primary(of: trial.highestView)] : alreadyFaulty
     (faultyClient, changesMembers) = (nil, false)
-    for replica in faulty { attempt(.misbehave(replica, FaultSpecification(.byHand))) }
+    for replica in byzantineReplicas { attempt(.misbehave(replica, FaultSpecification(.byHand))) }
   }
 
   private static func configuration(
     _ seed: UInt64, _ rulesOff: RuleSet, _ randomSource: inout RandomSource
   ) -> Configuration {
     let cluster = randomSource.chance(12) ? Cluster(replicaCount: 7) ?? .four : .four
-    let interval = randomSource.one(of: [2, 2, 3, 5])
-    let logSize = interval * randomSource.one(of: [1, 2, 2, 2, 3])
+    let interval = randomSource.element(of: [2, 2, 3, 5])
+    let logSize = interval * randomSource.element(of: [1, 2, 2, 2, 3])
     let settings = Settings(
       cluster: cluster, checkpointInterval: interval, logSize: logSize,
       assignAhead: min(logSize, randomSource.number(1...5)),
-      batchSize: randomSource.one(of: [1, 1, 3]),
-      viewChangeTimeout: .milliseconds(randomSource.one(of: [500, 2_000, 2_000, 5_000])),
-      clientTimeout: .milliseconds(randomSource.one(of: [300, 1_000, 1_000, 3_000])),
+      batchSize: randomSource.element(of: [1, 1, 3]),
+      viewChangeTimeout: .milliseconds(randomSource.element(of: [500, 2_000, 2_000, 5_000])),
+      clientTimeout: .milliseconds(randomSource.element(of: [300, 1_000, 1_000, 3_000])),
       rulesOff: rulesOff, primaries: randomSource.chance(20) ? .permuted(seed: seed) : .inTurn,
       idleInterval: randomSource.chance(12) ? .milliseconds(randomSource.number(300...3_000)) : nil)
     return Configuration(
       settings: settings, seed: seed, clientCount: randomSource.number(1...3),
-      leastLatency: .milliseconds(randomSource.one(of: [1, 20, 50])),
-      mostLatency: .milliseconds(randomSource.one(of: [60, 100, 100, 250])), scheme: .ideal)
+      leastLatency: .milliseconds(randomSource.element(of: [1, 20, 50])),
+      mostLatency: .milliseconds(randomSource.element(of: [60, 100, 100, 250])), scheme: .ideal)
   }
 
   /// The default number of rounds of fault injection.
@@ -115,7 +118,7 @@ package struct RandomWalk: Sendable {
   ///
   /// The walk ends early if an invariant is violated.
   package mutating func finish(until isOver: () -> Bool = { false }) {
-    if trial.isMixed { injectAimedFaults() } else { injectFaults() }
+    if trial.isMixed { injectTargetedFaults() } else { injectFaults() }
     guard world.violations.isEmpty else { return }
     trial.recover(until: isOver)
   }
@@ -123,14 +126,14 @@ package struct RandomWalk: Sendable {
   /// Whether some faults affect only certain messages, parts of a message or one replica's timeout.
   ///
   /// Only every fifth seed uses such faults, so that the runs of the other seeds stay unchanged.
-  var isSubtle: Bool { seed % 5 == 4 }
+  var usesFineGrainedFaults: Bool { seed % 5 == 4 }
 
   package var outcome: WalkOutcome { WalkOutcome(trial, seed: seed) }
 
   package var world: World { trial.world }
   var replicas: [ReplicaID] { world.machines }
   var clients: [ClientID] { world.clients.map(\.id) }
-  var everybody: [Principal] {
+  var allPrincipals: [Principal] {
     replicas.map { Principal.replica($0) } + clients.map { Principal.client($0) }
   }
 
@@ -141,19 +144,23 @@ package struct RandomWalk: Sendable {
 /// The phase in which faults are injected.
 extension RandomWalk {
   /// The actions that one round of fault injection can take, with their weights.
-  static let rounds: [RandomSource.WeightedChoice<RandomAction>] = [
-    .init(22) { $0.request() },
-    .init(28) { $0.disturbMessage() },
-    .init(12) { $0.disturbLink() },
+  static let roundActions: [RandomSource.WeightedChoice<RandomAction>] = [
+    .init(22) { $0.submitRandomRequest() },
+    .init(28) { $0.injectMessageFault() },
+    .init(12) { $0.injectLinkFault() },
     .init(6) { $0.attempt(.heal(nil)) },
     .init(6) { $0.crashOrRestart() },
-    .init(3) { $0.attempt(.fire(.replica($0.randomSource.one(of: $0.replicas)), .viewChange)) },
-    .init(2) { $0.attempt(.fire(.replica($0.randomSource.one(of: $0.replicas)), .resend)) },
-    .init(1) { $0.attempt(.fire(.replica($0.randomSource.one(of: $0.replicas)), .idle)) },
-    .init(2) { $0.attempt(.fire(.client($0.randomSource.one(of: $0.clients)), .retry)) },
+    .init(3) { $0.attempt(.fire(.replica($0.randomSource.element(of: $0.replicas)), .viewChange)) },
+    .init(2) { $0.attempt(.fire(.replica($0.randomSource.element(of: $0.replicas)), .resend)) },
+    .init(1) { $0.attempt(.fire(.replica($0.randomSource.element(of: $0.replicas)), .idle)) },
+    .init(2) { $0.attempt(.fire(.client($0.randomSource.element(of: $0.clients)), .retry)) },
     .init(3) { $0.attempt(.run(.milliseconds($0.randomSource.number(100...1_500)))) },
     .init(2) { if let client = $0.faultyClient { $0.misbehave(client) } },
-    .init(18) { if !$0.faulty.isEmpty { $0.lie($0.randomSource.one(of: $0.faulty)) } },
+    .init(18) {
+      if !$0.byzantineReplicas.isEmpty {
+        $0.performByzantineAction(by: $0.randomSource.element(of: $0.byzantineReplicas))
+      }
+    },
   ]
 
   /// Runs some hundreds of deliveries, interleaved with every fault that the network and at most f
@@ -161,7 +168,7 @@ extension RandomWalk {
   package mutating func injectFaults(rounds: Int = RandomWalk.roundCount) {
     for _ in 0..<rounds {
       attempt(.run(.milliseconds(randomSource.number(0...40))))
-      randomSource.draw(from: Self.rounds)(&self)
+      randomSource.draw(from: Self.roundActions)(&self)
       if changesMembers, randomSource.chance(8) { changeMembers() }
       if !world.violations.isEmpty { return }
     }
@@ -170,8 +177,8 @@ extension RandomWalk {
 
 /// Random client requests and client faults; at most one client is faulty.
 extension RandomWalk {
-  mutating func request() {
-    let client = randomSource.one(of: clients)
+  mutating func submitRandomRequest() {
+    let client = randomSource.element(of: clients)
     guard world.clients[client.index].queue.count < 2 else { return }
     attempt(.request(client, randomOperation(of: client)))
   }
@@ -192,11 +199,11 @@ extension RandomWalk {
       administrator.queue.isEmpty
     else { return }
     let members = world.members
-    let joining = some(of: replicas.filter { !members.contains($0) })
-    let leaving = some(of: members.replicas)
-    let next = members.replicas.filter { !leaving.contains($0) } + joining
-    guard !(joining + leaving).isEmpty, let cluster = Cluster(replicaCount: next.count),
-      next.count(where: faulty.contains) <= cluster.faultsTolerated
+    let joining = pickUpToTwo(of: replicas.filter { !members.contains($0) })
+    let leaving = pickUpToTwo(of: members.replicas)
+    let nextMembers = members.replicas.filter { !leaving.contains($0) } + joining
+    guard !(joining + leaving).isEmpty, let cluster = Cluster(replicaCount: nextMembers.count),
+      nextMembers.count(where: byzantineReplicas.contains) <= cluster.faultsTolerated
     else { return }
     // Occasionally request the change for the wrong epoch.
     let epoch = randomSource.chance(90) ? members.epoch : members.epoch + 1
@@ -207,10 +214,10 @@ extension RandomWalk {
   }
 
   /// Returns zero, one or two randomly chosen elements of `machines`.
-  private mutating func some(of machines: [ReplicaID]) -> [ReplicaID] {
-    var (left, chosen) = (machines, [ReplicaID]())
-    for _ in 0..<randomSource.below(3) where !left.isEmpty {
-      chosen.append(left.remove(at: randomSource.below(left.count)))
+  private mutating func pickUpToTwo(of machines: [ReplicaID]) -> [ReplicaID] {
+    var (remaining, chosen) = (machines, [ReplicaID]())
+    for _ in 0..<randomSource.below(3) where !remaining.isEmpty {
+      chosen.append(remaining.remove(at: randomSource.below(remaining.count)))
     }
     return chosen
   }

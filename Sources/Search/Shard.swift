@@ -7,8 +7,8 @@ package struct Shard: Hashable, Sendable, CustomStringConvertible {
   package let number: Int
   package let count: Int
 
-  package static let whole: Shard = Shard(number: 1, count: 1)
-  package static let mostParts: Int = 1_000_000
+  package static let wholeSearch: Shard = Shard(number: 1, count: 1)
+  package static let maxCount: Int = 1_000_000
 
   private init(number: Int, count: Int) { (self.number, self.count) = (number, count) }
 
@@ -16,7 +16,7 @@ package struct Shard: Hashable, Sendable, CustomStringConvertible {
   package init?(_ text: String) {
     let parts: [Int?] = text.split(separator: "/", omittingEmptySubsequences: false).map { Int($0) }
     guard parts.count == 2, let number = parts[0], let count = parts[1], 1 <= number,
-      number <= count, count <= Self.mostParts
+      number <= count, count <= Self.maxCount
     else { return nil }
     self.init(number: number, count: count)
   }

@@ -18,41 +18,43 @@ extension Trial {
       world.rulesOff.isEmpty
     else { return }
     for machine in world.machines { attempt(.timeout(machine, Self.timeout)) }
-    for faulty in world.clients where world.isFaulty(faulty.id) {
-      attempt(.honestClient(faulty.id))
+    for faultyClient in world.clients where world.isFaulty(faultyClient.id) {
+      attempt(.honestClient(faultyClient.id))
     }
-    var attack: RandomWalk = RandomWalk(attacking: self)
+    var walk: RandomWalk = RandomWalk(attacking: self)
     // First let the timers and messages left over from the fault phase take effect.
-    for _ in 0..<10 { attack.attack(for: .seconds(1)) }
-    let begin: Instant = attack.world.now
-    let end: Instant = begin + attack.trial.bound
-    let first: View = attack.trial.highestView
-    attack.attackViewChange()
-    attack.attempt(.request(client, .append(key: "x", value: "1")))
-    let executed: SequenceNumber = attack.trial.highestExecuted
-    while attack.world.violations.isEmpty, attack.world.step < stepLimit, !isOver(),
-      let waiting = attack.world.clients[client.index].outstanding
+    for _ in 0..<10 { walk.attack(for: .seconds(1)) }
+    let startTime: Instant = walk.world.now
+    let end: Instant = startTime + walk.trial.recoveryTimeLimit
+    let firstView: View = walk.trial.highestView
+    walk.attackViewChange()
+    walk.attempt(.request(client, .append(key: "x", value: "1")))
+    let executedAtStart: SequenceNumber = walk.trial.highestExecuted
+    while walk.world.violations.isEmpty, walk.world.step < stepLimit, !isOver(),
+      let pendingRequest = walk.world.clients[client.index].outstanding
     {
-      let view: View = attack.trial.highestView
-      guard view.epoch == first.epoch, attack.trial.highestExecuted == executed else { break }
-      guard view <= attack.trial.lastViewAllowed(after: first), attack.world.now < end else {
-        attack.trial.unsettled = LivenessFailure(
-          condition: .executed(executed.next, nil, .anyCorrect),
+      let view: View = walk.trial.highestView
+      guard view.epoch == firstView.epoch, walk.trial.highestExecuted == executedAtStart else {
+        break
+      }
+      guard view <= walk.trial.lastViewAllowed(after: firstView), walk.world.now < end else {
+        walk.trial.livenessFailure = LivenessFailure(
+          condition: .executed(executedAtStart.next, nil, .anyCorrect),
           sentence:
-            "\(RequestName(waiting)) has not executed from view \(first.name) to view \(view.name), "
-            + "while only Byzantine replicas interfere (\(attack.world))")
+            "\(RequestName(pendingRequest)) has not executed from view \(firstView.name) to view \(view.name), "
+            + "while only Byzantine replicas interfere (\(walk.world))")
         break
       }
       // Force a retry, because after many retries the client's backoff lasts for days.
-      if attack.randomSource.chance(20) { attack.attempt(.fire(.client(client), .retry)) }
-      let elapsed: Int = attack.world.now.microseconds - begin.microseconds
-      attack.attack(for: Duration(microseconds: 200_000 + elapsed / 20))
+      if walk.randomSource.chance(20) { walk.attempt(.fire(.client(client), .retry)) }
+      let elapsed: Int = walk.world.now.microseconds - startTime.microseconds
+      walk.attack(for: Duration(microseconds: 200_000 + elapsed / 20))
     }
-    self = attack.trial
+    self = walk.trial
   }
 
-  var highestView: View { correct.map(\.view).max() ?? View(0) }
-  private var highestExecuted: SequenceNumber { correct.map(\.lastExecuted).max() ?? .zero }
+  var highestView: View { correctReplicas.map(\.view).max() ?? View(0) }
+  private var highestExecuted: SequenceNumber { correctReplicas.map(\.lastExecuted).max() ?? .zero }
 
   /// Returns the view by which a request must execute: normally f + 1 views after `first`.
   ///

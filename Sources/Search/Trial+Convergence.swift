@@ -7,10 +7,10 @@ extension Trial {
   enum DivergenceCause: Hashable, Sendable {
     /// A replica missed a dropped message while no request was pending, so it cannot detect the
     /// gap.
-    case byLoss
+    case messageLoss
     /// A replica started a view change that no other replica has a reason to join, and views never
     /// decrease (§4.4).
-    case alone
+    case loneViewChange
   }
 
   /// Whether a Byzantine sender gave `replica` a proposal or vote that conflicts with what other
@@ -21,10 +21,12 @@ extension Trial {
   private func wasMisled(_ replica: Replica) -> Bool {
     let n: SequenceNumber = replica.lastExecuted.next
     guard let slot = replica.log[n] else { return false }
-    var held: [(sender: ReplicaID, digest: Digest)] = slot.prepares.map { ($0.replica, $0.digest) }
-    held += slot.commits.map { ($0.replica, $0.digest) }
-    if let proposal = slot.prePrepare { held.append((proposal.replica, proposal.digest)) }
-    return held.contains { sender, digest in
+    var loggedVotes: [(sender: ReplicaID, digest: Digest)] = slot.prepares.map {
+      ($0.replica, $0.digest)
+    }
+    loggedVotes += slot.commits.map { ($0.replica, $0.digest) }
+    if let proposal = slot.prePrepare { loggedVotes.append((proposal.replica, proposal.digest)) }
+    return loggedVotes.contains { sender, digest in
       world.isFaulty(sender)
         && world.correct.contains { world.executed(insteadOf: digest, at: n, by: $0) != nil }
     }
@@ -35,11 +37,11 @@ extension Trial {
   ///
   /// The next request causes a view change that replaces the faulty primary and re-proposes the
   /// batch.
-  private func lacksWitnesses(_ replica: Replica) -> Bool {
-    let witnesses: Int = correct.count { $0.lastExecuted > replica.lastExecuted }
+  private func cannotVerifyNextBatch(_ replica: Replica) -> Bool {
+    let replicasAhead: Int = correctReplicas.count { $0.lastExecuted > replica.lastExecuted }
     return world.settings.usesMACs && world.isFaulty(replica.primary)
       && replica.log[replica.lastExecuted.next]?.prePrepare == nil
-      && (1..<world.cluster.weak).contains(witnesses)
+      && (1..<world.cluster.weakQuorum).contains(replicasAhead)
   }
 
   /// Whether a missed NEW-VIEW for `view` cannot be obtained, because with MACs only the view's
@@ -47,7 +49,8 @@ extension Trial {
   ///
   /// A replica that missed it relies on forwarded decisions until the next view change.
   private func cannotEnter(_ view: View) -> Bool {
-    world.settings.usesMACs && view.place > 0 && world.isFaulty(world.settings.primary(of: view))
+    world.settings.usesMACs && view.numberInEpoch > 0
+      && world.isFaulty(world.settings.primary(of: view))
   }
 
   /// Cuts one correct replica off while a few requests are submitted, then heals its links.
@@ -55,11 +58,13 @@ extension Trial {
     var randomSource = RandomSource(world.configuration.seed)
     let honest = world.correct
     let client = world.clients.first { !world.isFaulty($0.id) }?.id
-    guard unsettled == nil, !isGivenUp, world.violations.isEmpty, !honest.isEmpty, let client else {
+    guard livenessFailure == nil, !isAbandoned, world.violations.isEmpty, !honest.isEmpty,
+      let client
+    else {
       return
     }
     attempt(
-      .cut(LinkPattern(from: .replica(randomSource.one(of: honest)), to: nil, bothWays: true)))
+      .cut(LinkPattern(from: .replica(randomSource.element(of: honest)), to: nil, bothWays: true)))
     for _ in 0..<randomSource.number(1...4) {
       attempt(.request(client, .append(key: "x", value: "1")))
       attempt(.run(.seconds(randomSource.number(1...6))))
@@ -75,31 +80,33 @@ extension Trial {
   mutating func checkConvergence(until isOver: () -> Bool = { false }) {
     // Replicas request missing messages when the resend timer fires, so convergence is not
     // guaranteed without that rule.
-    guard unsettled == nil, !isGivenUp, !world.rulesOff.contains(.resend) else { return }
+    guard livenessFailure == nil, !isAbandoned, !world.rulesOff.contains(.resend) else { return }
     let end = world.now + .seconds(60)
     while world.now < end, !world.holds(.idle) {
       if world.step >= stepLimit || isOver() || !world.violations.isEmpty { return }
       attempt(.run(.milliseconds(500)))
     }
-    let isAtWork = world.clients.contains { $0.outstanding != nil && !world.isFaulty($0.id) }
-    guard !isAtWork, world.violations.isEmpty else { return }
-    guard let executed = correct.map(\.lastExecuted).max(),
-      let view = correct.filter(\.isActive).map(\.view).max()
+    let hasPendingRequest = world.clients.contains {
+      $0.outstanding != nil && !world.isFaulty($0.id)
+    }
+    guard !hasPendingRequest, world.violations.isEmpty else { return }
+    guard let highestSequence = correctReplicas.map(\.lastExecuted).max(),
+      let view = correctReplicas.filter(\.isActive).map(\.view).max()
     else { return }
     // A cluster that proposes null requests never becomes idle, so give slightly lagging replicas
     // time to catch up.
     if !world.holds(.idle) { attempt(.run(.seconds(10))) }
-    for replica in correct
-    where replica.lastExecuted < executed || replica.view < view || !replica.isActive {
+    for replica in correctReplicas
+    where replica.lastExecuted < highestSequence || replica.view < view || !replica.isActive {
       if !replica.isActive, replica.view > view {
-        divergences.insert(.alone)
-      } else if hasLost(replica.id) {
-        divergences.insert(.byLoss)
-      } else if replica.lastExecuted >= executed, cannotEnter(view) {
+        divergences.insert(.loneViewChange)
+      } else if hasLostMessage(replica.id) {
+        divergences.insert(.messageLoss)
+      } else if replica.lastExecuted >= highestSequence, cannotEnter(view) {
         continue
-      } else if !isMixed || !(wasMisled(replica) || lacksWitnesses(replica)) {
-        unsettled = LivenessFailure(
-          condition: .and(.executed(executed, nil, .allCorrect), .view(view, .allCorrect)),
+      } else if !isMixed || !(wasMisled(replica) || cannotVerifyNextBatch(replica)) {
+        livenessFailure = LivenessFailure(
+          condition: .and(.executed(highestSequence, nil, .allCorrect), .view(view, .allCorrect)),
           sentence: "\(replica.id) is still behind although every link has recovered (\(world))")
         return
       }

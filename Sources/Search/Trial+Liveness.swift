@@ -25,7 +25,7 @@ extension Trial {
 
   /// Heals all links, restarts all crashed replicas and silences the faulty ones.
   package mutating func stopFaults() {
-    faultCommands = commands.count
+    faultCommandCount = commands.count
     for replica in world.machines where world.isCrashed(replica) {
       attempt(.restart(replica))
     }
@@ -40,13 +40,13 @@ extension Trial {
   ///
   /// A limit is needed because a client that was forced to retry twenty times backs off for twelve
   /// days, while the other nodes keep running.
-  package static let mostSteps = 100_000
+  package static let maxSteps = 100_000
 
   /// The step limit for `soak --mixed`, whose larger clusters need more steps to show that they are
   /// stuck.
-  package static let mostMixedSteps: Int = 3_000_000
+  package static let maxMixedSteps: Int = 3_000_000
 
-  var stepLimit: Int { isMixed ? Self.mostMixedSteps : Self.mostSteps }
+  var stepLimit: Int { isMixed ? Self.maxMixedSteps : Self.maxSteps }
 
   /// Keeps submitting requests until every correct replica has executed the earlier ones, then
   /// waits for the remaining replies.
@@ -54,33 +54,39 @@ extension Trial {
   /// The check is abandoned at the step limit, or when `isOver` returns true; both are tested every
   /// half second of virtual time.
   package mutating func checkLiveness(until isOver: () -> Bool = { false }) {
-    guard unsettled == nil, world.violations.isEmpty else { return }
+    guard livenessFailure == nil, world.violations.isEmpty else { return }
     if !world.supports(.certificates) { return checkCrashTolerantLiveness(until: isOver) }
-    let wanted = clients.map { RequestName($0.id, $0.lastTimestamp) }.filter {
+    let requests = correctClients.map { RequestName($0.id, $0.lastTimestamp) }.filter {
       $0.timestamp.number > 0
     }
-    let furthest: SequenceNumber = isMixed ? correct.map(\.lastExecuted).max() ?? .zero : .zero
-    let begin = world.now
-    let end = begin + bound
+    let highestSequence: SequenceNumber =
+      isMixed ? correctReplicas.map(\.lastExecuted).max() ?? .zero : .zero
+    let startTime = world.now
+    let end = startTime + recoveryTimeLimit
     attempt(.load(every: .milliseconds(900)))
     while world.now < end, world.violations.isEmpty,
-      missing(wanted) ?? lagging(behind: furthest, since: begin) != nil
+      incompleteRequestFailure(requests)
+        ?? laggingReplicaFailure(behind: highestSequence, since: startTime) != nil
     {
-      isGivenUp = world.step >= stepLimit || isOver()
-      if isGivenUp { return }
+      isAbandoned = world.step >= stepLimit || isOver()
+      if isAbandoned { return }
       attempt(.run(.milliseconds(500)))
     }
     // A safety violation takes precedence over any liveness failure.
     guard world.violations.isEmpty else { return }
-    unsettled = missing(wanted, since: begin) ?? lagging(behind: furthest, since: begin)
-    guard unsettled == nil else { return }
+    livenessFailure =
+      incompleteRequestFailure(requests, since: startTime)
+      ?? laggingReplicaFailure(behind: highestSequence, since: startTime)
+    guard livenessFailure == nil else { return }
     attempt(.load(every: nil))
-    while world.now < end, world.violations.isEmpty, waiting != nil {
-      isGivenUp = world.step >= stepLimit || isOver()
-      if isGivenUp { return }
+    while world.now < end, world.violations.isEmpty, unansweredRequest != nil {
+      isAbandoned = world.step >= stepLimit || isOver()
+      if isAbandoned { return }
       attempt(.run(.milliseconds(500)))
     }
-    if world.violations.isEmpty, let waiting { unsettled = late(waiting, since: begin) }
+    if world.violations.isEmpty, let unansweredRequest {
+      livenessFailure = unansweredFailure(unansweredRequest, since: startTime)
+    }
   }
 
   /// The virtual time that the cluster may take to recover after the faults have stopped.
@@ -88,25 +94,26 @@ extension Trial {
   /// Repeated view changes and retries lengthen the timers, and each consecutive view change
   /// doubles the timeout (§4.5.2). The limit allows f + 3 doublings: one for the running timer, f
   /// for silent primaries, one for a view that no quorum enters, and one for the successful view.
-  var bound: Duration {
+  var recoveryTimeLimit: Duration {
     let cluster = world.cluster
-    var longest = correct.map(\.timeout.microseconds).max() ?? 0
-    for alarm in world.pendingTimers where alarm.name != .idle {
-      longest = max(longest, alarm.due.microseconds - world.now.microseconds)
+    var longestTimeout = correctReplicas.map(\.timeout.microseconds).max() ?? 0
+    for timer in world.pendingTimers where timer.name != .idle {
+      longestTimeout = max(longestTimeout, timer.due.microseconds - world.now.microseconds)
     }
     return Duration(
-      microseconds: Duration.seconds(400).microseconds + longest << (cluster.faultsTolerated + 3))
+      microseconds: Duration.seconds(400).microseconds + longestTimeout
+        << (cluster.faultsTolerated + 3))
   }
 
   /// The state of each correct PBFT replica.
-  var correct: [Replica] { world.correct.compactMap(world.pbft) }
+  var correctReplicas: [Replica] { world.correct.compactMap(world.pbft) }
 
   /// The clients whose requests must be answered: those that have never misbehaved.
-  private var clients: [Client] { world.clients.filter { !world.isFaulty($0.id) } }
+  private var correctClients: [Client] { world.clients.filter { !world.isFaulty($0.id) } }
 
   /// The first unanswered request of a correct client, if any.
-  private var waiting: RequestName? {
-    for client in clients {
+  private var unansweredRequest: RequestName? {
+    for client in correctClients {
       if let request = client.outstanding { return RequestName(client.id, request.timestamp) }
     }
     return nil
@@ -114,18 +121,22 @@ extension Trial {
 
   /// Returns a failure for the first of `requests` that is unanswered, or that a correct replica
   /// has not executed.
-  private func missing(_ wanted: [RequestName], since begin: Instant = .start) -> LivenessFailure? {
-    for name in wanted {
-      guard world.holds(.accepted(name, result: nil)) else { return late(name, since: begin) }
+  private func incompleteRequestFailure(
+    _ requests: [RequestName], since startTime: Instant = .start
+  ) -> LivenessFailure? {
+    for name in requests {
+      guard world.holds(.accepted(name, result: nil)) else {
+        return unansweredFailure(name, since: startTime)
+      }
       // No replica executes a fast read.
       if world.isFastRead(name) { continue }
-      for replica in correct {
+      for replica in correctReplicas {
         let reply = replica.state.replies[name.client]
         guard let reply, reply.hasExecuted(name.timestamp) else {
-          let last = correct.map(\.lastExecuted).max() ?? .zero
+          let highestSequence = correctReplicas.map(\.lastExecuted).max() ?? .zero
           return LivenessFailure(
-            condition: .executed(last, nil, .allCorrect),
-            sentence: "\(replica.id) has still not executed \(name) \(elapsed(since: begin))")
+            condition: .executed(highestSequence, nil, .allCorrect),
+            sentence: "\(replica.id) has still not executed \(name) \(elapsed(since: startTime))")
         }
       }
     }
@@ -133,22 +144,24 @@ extension Trial {
   }
 
   /// Returns a failure for the first correct member that has not executed sequence number `n`.
-  private func lagging(behind n: SequenceNumber, since begin: Instant) -> LivenessFailure? {
-    correct.first { $0.lastExecuted < n }.map {
+  private func laggingReplicaFailure(behind n: SequenceNumber, since startTime: Instant)
+    -> LivenessFailure?
+  {
+    correctReplicas.first { $0.lastExecuted < n }.map {
       LivenessFailure(
         condition: .executed(n, nil, .allCorrect),
-        sentence: "\($0.id) has still not executed \(n.label) \(elapsed(since: begin))")
+        sentence: "\($0.id) has still not executed \(n.label) \(elapsed(since: startTime))")
     }
   }
 
-  private func late(_ name: RequestName, since begin: Instant) -> LivenessFailure {
+  private func unansweredFailure(_ name: RequestName, since startTime: Instant) -> LivenessFailure {
     LivenessFailure(
       condition: .accepted(name, result: nil),
-      sentence: "\(name) is still unanswered \(elapsed(since: begin))")
+      sentence: "\(name) is still unanswered \(elapsed(since: startTime))")
   }
 
-  private func elapsed(since begin: Instant) -> String {
-    let seconds = (world.now.microseconds - begin.microseconds) / 1_000_000
+  private func elapsed(since startTime: Instant) -> String {
+    let seconds = (world.now.microseconds - startTime.microseconds) / 1_000_000
     return "\(seconds) s after the faults stopped (\(world))"
   }
 }

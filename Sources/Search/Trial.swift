@@ -11,13 +11,13 @@ package struct Trial: Sendable {
   package private(set) var commands: [Command] = []
   /// The number of commands performed before the faults stopped; nil while faults are still being
   /// injected.
-  var faultCommands: Int?
-  private var counted = WalkStatistics()
+  var faultCommandCount: Int?
+  private var eventCounts = WalkStatistics()
   /// The trace events so far; empty unless the trial was created to keep them.
   package private(set) var traceEvents: [TraceEvent] = []
   private let keepsTraceEvents: Bool
   /// The progress that was still missing long after the faults stopped, if any.
-  var unsettled: LivenessFailure?
+  var livenessFailure: LivenessFailure?
   /// The ways in which correct replicas still differed when all links were healed and no request
   /// was pending.
   var divergences: Set<DivergenceCause> = []
@@ -26,7 +26,7 @@ package struct Trial: Sendable {
   /// The views in which a correct backup got a correct primary's proposal too late for the clock bound.
   private(set) var viewsWithLateProposals: Set<View> = []
   /// Whether the trial was stopped before the liveness check reached a verdict.
-  var isGivenUp = false
+  var isAbandoned = false
   /// Whether the additional checks of `soak --mixed` apply.
   let isMixed: Bool
 
@@ -39,24 +39,24 @@ package struct Trial: Sendable {
   }
 
   /// The statistics of the trial so far.
-  package var tally: WalkStatistics {
-    var tally = counted
-    tally.worlds = 1
-    tally.steps = world.step
-    tally.violations = world.violations.count
-    tally.unsettled = unsettled == nil ? 0 : 1
-    tally.givenUp = isGivenUp ? 1 : 0
-    tally.apartByLoss = divergences.contains(.byLoss) ? 1 : 0
-    tally.apartAlone = divergences.contains(.alone) ? 1 : 0
-    return tally
+  package var statistics: WalkStatistics {
+    var statistics = eventCounts
+    statistics.runCount = 1
+    statistics.steps = world.step
+    statistics.violations = world.violations.count
+    statistics.livenessFailures = livenessFailure == nil ? 0 : 1
+    statistics.abandonedRuns = isAbandoned ? 1 : 0
+    statistics.divergedByLoss = divergences.contains(.messageLoss) ? 1 : 0
+    statistics.divergedByLoneViewChange = divergences.contains(.loneViewChange) ? 1 : 0
+    return statistics
   }
 
   /// Performs and records a command, or skips it if it is invalid in the current state.
   package mutating func attempt(_ command: Command) {
     guard let traceEvents = try? world.perform(command) else { return }
-    note(command)
+    record(command)
     for traceEvent in traceEvents {
-      counted.count(traceEvent)
+      eventCounts.count(traceEvent)
       if isMixed { recordLateProposal(traceEvent.kind) }
       if case .drop(_, _, let from, let to, .lossy) = traceEvent.kind { recordLoss(from, to) }
       if case .drop(_, _, let from, let to, .dropped) = traceEvent.kind { recordLoss(from, to) }
@@ -76,21 +76,23 @@ package struct Trial: Sendable {
     }
   }
 
-  private mutating func recordLoss(_ ends: Principal...) {
-    for case .replica(let replica) in ends { messageLossMask |= 1 << UInt16(replica.index) }
+  private mutating func recordLoss(_ endpoints: Principal...) {
+    for case .replica(let replica) in endpoints { messageLossMask |= 1 << UInt16(replica.index) }
   }
 
   /// Whether a message from or to `replica` was dropped on a link that stayed up, so that no link
   /// recovery triggers a resend.
-  func hasLost(_ replica: ReplicaID) -> Bool { messageLossMask & (1 << UInt16(replica.index)) != 0 }
+  func hasLostMessage(_ replica: ReplicaID) -> Bool {
+    messageLossMask & (1 << UInt16(replica.index)) != 0
+  }
 
   /// Appends a command to `commands`, merging consecutive `run` commands into one.
-  private mutating func note(_ command: Command) {
-    if case .run(let more) = command, commands.count > faultCommands ?? 0,
-      case .run(let before)? = commands.last
+  private mutating func record(_ command: Command) {
+    if case .run(let duration) = command, commands.count > faultCommandCount ?? 0,
+      case .run(let previousDuration)? = commands.last
     {
       commands[commands.count - 1] = .run(
-        Duration(microseconds: before.microseconds + more.microseconds))
+        Duration(microseconds: previousDuration.microseconds + duration.microseconds))
     } else {
       commands.append(command)
     }

@@ -10,13 +10,13 @@ package struct WalkOutcome: Sendable {
   /// All commands that the walk performed.
   package let commands: [Command]
   /// How many of the commands came before the faults stopped.
-  package let faultCommands: Int
-  package let tally: WalkStatistics
+  package let faultCommandCount: Int
+  package let statistics: WalkStatistics
   /// The invariants that did not hold.
   package let violations: [Violation]
   /// A description of the progress still missing long after the faults stopped; nil if there was no
   /// liveness failure.
-  package let unsettled: String?
+  package let livenessFailure: String?
   /// The condition that should hold after the commands; it is false if the run failed.
   package let expectation: Condition
   /// The final state, which is kept only if an invariant was violated.
@@ -28,15 +28,16 @@ package struct WalkOutcome: Sendable {
     let world = trial.world
     configuration = world.configuration
     commands = trial.commands
-    faultCommands = trial.faultCommands ?? trial.commands.count
-    tally = trial.tally
+    faultCommandCount = trial.faultCommandCount ?? trial.commands.count
+    statistics = trial.statistics
     violations = world.violations
-    unsettled = trial.unsettled?.sentence
+    livenessFailure = trial.livenessFailure?.sentence
     expectation =
-      violations.isEmpty ? trial.unsettled?.condition ?? .not(.violated(nil)) : .not(.violated(nil))
+      violations.isEmpty
+      ? trial.livenessFailure?.condition ?? .not(.violated(nil)) : .not(.violated(nil))
     violatingWorld = violations.isEmpty ? nil : world
   }
 
   /// Whether the walk had neither a safety violation nor a liveness failure.
-  package var isFine: Bool { violations.isEmpty && unsettled == nil }
+  package var isSuccess: Bool { violations.isEmpty && livenessFailure == nil }
 }

@@ -3,7 +3,7 @@ internal import Simulation
 
 /// Counts of what happened in one or more random walks.
 package struct WalkStatistics: Hashable, Sendable {
-  package internal(set) var worlds = 0
+  package internal(set) var runCount = 0
   package internal(set) var steps = 0
   /// The number of messages that a replica or client received.
   package private(set) var deliveries = 0
@@ -15,32 +15,32 @@ package struct WalkStatistics: Hashable, Sendable {
   package private(set) var highestView = View(0)
   package internal(set) var violations = 0
   /// The number of runs in which progress was still missing long after the faults stopped.
-  package internal(set) var unsettled = 0
+  package internal(set) var livenessFailures = 0
   /// The number of runs that were stopped before the liveness check reached a verdict.
-  package internal(set) var givenUp = 0
+  package internal(set) var abandonedRuns = 0
   /// The number of runs in which a dropped message left a correct replica behind, with all links
   /// healed and no request pending.
-  package internal(set) var apartByLoss = 0
+  package internal(set) var divergedByLoss = 0
   /// The number of runs in which a replica started a view change that no other replica had a reason
   /// to join.
-  package internal(set) var apartAlone = 0
+  package internal(set) var divergedByLoneViewChange = 0
   /// The number of messages that each rule rejected, indexed by the rule's raw value.
-  private var refusedBy = Array(repeating: 0, count: Rule.allCases.count)
+  private var rejectionCounts = Array(repeating: 0, count: Rule.allCases.count)
 
   package init() {}
 
   /// Each rule that rejected a message, with its count, in the order of `Rule.allCases`.
-  package var refusals: [(rule: Rule, count: Int)] {
-    zip(Rule.allCases, refusedBy).compactMap { $1 > 0 ? ($0, $1) : nil }
+  package var rejections: [(rule: Rule, count: Int)] {
+    zip(Rule.allCases, rejectionCounts).compactMap { $1 > 0 ? ($0, $1) : nil }
   }
 
   mutating func count(_ traceEvent: TraceEvent) {
     switch traceEvent.kind {
-    case .receive(_, _, _, _, let finding):
+    case .receive(_, _, _, _, let result):
       deliveries += 1
-      if finding.verdict == .refused { refusedBy[Int(finding.rule.rawValue)] += 1 }
-    case .observed(_, .judgedLater(_, let finding)):
-      if finding.verdict == .refused { refusedBy[Int(finding.rule.rawValue)] += 1 }
+      if result.verdict == .refused { rejectionCounts[Int(result.rule.rawValue)] += 1 }
+    case .observed(_, .judgedLater(_, let result)):
+      if result.verdict == .refused { rejectionCounts[Int(result.rule.rawValue)] += 1 }
     case .observed(_, .executedBatch): executions += 1
     case .observed(_, .view(let view, active: true, _)):
       viewsEntered += 1
@@ -51,17 +51,17 @@ package struct WalkStatistics: Hashable, Sendable {
 
   /// Adds the counts of other runs.
   package mutating func add(_ other: WalkStatistics) {
-    worlds += other.worlds
+    runCount += other.runCount
     steps += other.steps
     deliveries += other.deliveries
     executions += other.executions
     viewsEntered += other.viewsEntered
     highestView = max(highestView, other.highestView)
     violations += other.violations
-    unsettled += other.unsettled
-    givenUp += other.givenUp
-    apartByLoss += other.apartByLoss
-    apartAlone += other.apartAlone
-    for index in refusedBy.indices { refusedBy[index] += other.refusedBy[index] }
+    livenessFailures += other.livenessFailures
+    abandonedRuns += other.abandonedRuns
+    divergedByLoss += other.divergedByLoss
+    divergedByLoneViewChange += other.divergedByLoneViewChange
+    for index in rejectionCounts.indices { rejectionCounts[index] += other.rejectionCounts[index] }
   }
 }

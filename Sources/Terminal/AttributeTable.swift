@@ -16,13 +16,15 @@ struct AttributeTable {
   }
 
   /// Returns a blank terminal cell with these attributes.
-  func cell(_ ink: TextAttributes) -> CTCell {
-    var emphasis = ink.emphasis
+  func cell(_ attributes: TextAttributes) -> CTCell {
+    var emphasis = attributes.emphasis
     // An eight-colour terminal shows the bright colours 8 to 15 as bold versions of 0 to 7.
-    if case .index(8..<16) = ink.foreground, (8..<16).contains(colours) { emphasis.insert(.bold) }
+    if case .index(8..<16) = attributes.foreground, (8..<16).contains(colours) {
+      emphasis.insert(.bold)
+    }
     return CTCell(
-      glyph: 32, marks: (0, 0, 0, 0), isWide: false, foreground: number(of: ink.foreground),
-      background: number(of: ink.background), emphasis: UInt32(emphasis.rawValue))
+      glyph: 32, marks: (0, 0, 0, 0), isWide: false, foreground: number(of: attributes.foreground),
+      background: number(of: attributes.background), emphasis: UInt32(emphasis.rawValue))
   }
 
   private func number(of colour: Colour) -> Int32 {

@@ -9,27 +9,27 @@ struct CharacterDecoder {
   /// locale.
   let isLatin1: Bool
   /// The bytes of an incomplete UTF-8 sequence.
-  private var begun: [UInt8] = []
+  private var pendingBytes: [UInt8] = []
 
   init(isLatin1: Bool) { self.isLatin1 = isLatin1 }
 
   /// Discards an incomplete UTF-8 sequence.
-  mutating func forget() { begun = [] }
+  mutating func reset() { pendingBytes = [] }
 
   /// Consumes the next byte, and returns the character that it completes, if any.
-  mutating func take(_ byte: UInt8) -> Unicode.Scalar? {
+  mutating func decode(_ byte: UInt8) -> Unicode.Scalar? {
     guard byte >= 0x80 else {
-      begun = []
+      pendingBytes = []
       return Unicode.Scalar(byte)
     }
     // The codes 0x80 to 0x9F are control codes, not printable characters.
     if isLatin1 { return byte >= 0xA0 ? Unicode.Scalar(byte) : nil }
-    if byte >= 0xC0 { begun = [] } else if begun.isEmpty { return nil }
-    begun.append(byte)
-    guard begun.count == Self.length(begun[0]) else { return nil }
-    defer { begun = [] }
-    let letter = String(validUTF8: begun)?.unicodeScalars.first
-    return letter.flatMap { $0.value < 0xA0 ? nil : $0 }
+    if byte >= 0xC0 { pendingBytes = [] } else if pendingBytes.isEmpty { return nil }
+    pendingBytes.append(byte)
+    guard pendingBytes.count == Self.length(pendingBytes[0]) else { return nil }
+    defer { pendingBytes = [] }
+    let scalar = String(validUTF8: pendingBytes)?.unicodeScalars.first
+    return scalar.flatMap { $0.value < 0xA0 ? nil : $0 }
   }
 
   private static func length(_ first: UInt8) -> Int {

@@ -17,12 +17,12 @@ package struct Console: ~Copyable {
   /// whose font is limited.
   package let glyphs: Glyphs
 
-  private let inks: AttributeTable
-  private var shown: Frame?
+  private let attributeTable: AttributeTable
+  private var displayedFrame: Frame?
   private var row: [CTCell] = []
   private var decoder: InputDecoder
   /// The time at which to stop waiting for the rest of an unfinished escape sequence or paste.
-  private var patience: ContinuousClock.Instant?
+  private var sequenceDeadline: ContinuousClock.Instant?
 
   /// Takes control of the terminal.
   ///
@@ -35,8 +35,8 @@ package struct Console: ~Copyable {
   package init(mouse: Bool = true, colour: Bool = true) throws(ConsoleError) {
     if let error = ConsoleError(ct_start(mouse, colour)) { throw error }
     let info = ct_info()
-    inks = AttributeTable(colours: Int(info.colours))
-    depth = inks.depth
+    attributeTable = AttributeTable(colours: Int(info.colours))
+    depth = attributeTable.depth
     decoder = InputDecoder(isLatin1: info.latin1)
     glyphs = info.utf8 && String(cString: ct_term()) != "linux" ? .unicode : .ascii
   }
@@ -60,12 +60,12 @@ package struct Console: ~Copyable {
 
   /// Returns the reply to `askForBackground()` if it has arrived, leaving other inputs queued.
   package mutating func takeBackground() -> Input? {
-    if read() { patience = decoder.sequenceTimeout.map { ContinuousClock.now + $0 } }
+    if read() { sequenceDeadline = decoder.sequenceTimeout.map { ContinuousClock.now + $0 } }
     return decoder.takeBackground()
   }
 
   /// Makes the next frame repaint the whole screen, as for Ctrl-L.
-  package mutating func redraw() { shown = nil }
+  package mutating func redraw() { displayedFrame = nil }
 
   /// Restores the terminal to its original state.
   package consuming func close() {}
@@ -93,34 +93,36 @@ extension Console {
   /// A frame larger than the screen is clipped, and a smaller one leaves the rest blank. While the
   /// terminal accepts no output, frames are dropped; ``Input/resize(_:)`` signals when it accepts
   /// output again.
-  package mutating func present(_ picture: borrowing CellBuffer, theme: Theme) {
+  package mutating func present(_ screen: borrowing CellBuffer, theme: Theme) {
     guard ct_accepts_output() else { return }
-    let buffer = picture.portable
+    let buffer = screen.portable
     // Repaint everything after a resize, because the terminal may have discarded content that did
     // not fit.
-    if shown?.buffer.size != buffer.size { ct_clear() }
-    let before = shown?.theme == theme && shown?.buffer.size == buffer.size ? shown : nil
+    if displayedFrame?.buffer.size != buffer.size { ct_clear() }
+    let previousFrame =
+      displayedFrame?.theme == theme && displayedFrame?.buffer.size == buffer.size
+      ? displayedFrame : nil
     for y in 0..<buffer.size.rows {
       let cells = buffer.row(y)
-      if let before, before.buffer.row(y) == cells { continue }
+      if let previousFrame, previousFrame.buffer.row(y) == cells { continue }
       send(cells, theme: theme, row: y)
     }
-    shown = ct_flush() ? Frame(buffer: buffer, theme: theme) : nil
+    displayedFrame = ct_flush() ? Frame(buffer: buffer, theme: theme) : nil
   }
 
   private mutating func send(_ cells: ArraySlice<Cell>, theme: Theme, row y: Int) {
     row.removeAll(keepingCapacity: true)
     // Adjacent cells mostly share a style, so look up the attributes only when the style changes.
     var style = Style.plain
-    var cell = inks.cell(theme.attributes(for: style, depth: depth))
+    var cell = attributeTable.cell(theme.attributes(for: style, depth: depth))
     for next in cells {
       if next.style != style {
         style = next.style
-        cell = inks.cell(theme.attributes(for: style, depth: depth))
+        cell = attributeTable.cell(theme.attributes(for: style, depth: depth))
       }
       cell.glyph = next.isRightHalf ? 0 : next.glyph.value
       cell.isWide = next.isLeftHalf
-      func mark(_ place: Int) -> UInt32 { next[place]?.value ?? 0 }
+      func mark(_ index: Int) -> UInt32 { next[index]?.value ?? 0 }
       cell.marks = next.hasMarks ? (mark(1), mark(2), mark(3), mark(4)) : (0, 0, 0, 0)
       row.append(cell)
     }
@@ -142,7 +144,7 @@ extension Console {
   package mutating func wait(milliseconds: Int? = nil) -> [Input] {
     let deadline = milliseconds.map { ContinuousClock.now + .milliseconds(Int32(clamping: $0)) }
     while true {
-      let end = [deadline, patience].compactMap { $0 }.min()
+      let end = [deadline, sequenceDeadline].compactMap { $0 }.min()
       ct_wait(decoder.hasInputs ? 0 : Self.milliseconds(until: end))
       let inputs = drain()
       if let deadline, ContinuousClock.now >= deadline { return inputs + [.tick] }
@@ -153,30 +155,30 @@ extension Console {
   /// Returns the milliseconds until `end`, rounded up to avoid waking early, or -1 for no timeout.
   private static func milliseconds(until end: ContinuousClock.Instant?) -> Int32 {
     guard let end else { return -1 }
-    let left = ContinuousClock.now.duration(to: end) / .milliseconds(1)
-    return Int32(min(max(left.rounded(.up), 0), 1_000_000_000))
+    let remaining = ContinuousClock.now.duration(to: end) / .milliseconds(1)
+    return Int32(min(max(remaining.rounded(.up), 0), 1_000_000_000))
   }
 
   /// The maximum number of decoded inputs that one call of `wait` returns.
-  private static let mostInputs = 500
+  private static let maxInputsPerWait = 500
 
   /// Returns the pending inputs in order, including any resize or quit signal.
   private mutating func drain() -> [Input] {
-    let news = ct_take_events()
+    let events = ct_take_events()
     if decoder.hasInputs {
       // Return the already decoded inputs before reading more bytes.
     } else if read() {
-      patience = decoder.sequenceTimeout.map { ContinuousClock.now + $0 }
-    } else if let patience, ContinuousClock.now >= patience {
-      decoder.pause()
-      self.patience = nil
+      sequenceDeadline = decoder.sequenceTimeout.map { ContinuousClock.now + $0 }
+    } else if let sequenceDeadline, ContinuousClock.now >= sequenceDeadline {
+      decoder.handleTimeout()
+      self.sequenceDeadline = nil
     }
-    var inputs = decoder.take(most: Self.mostInputs)
-    if news.resized {
-      shown = nil
+    var inputs = decoder.takeInputs(limit: Self.maxInputsPerWait)
+    if events.resized {
+      displayedFrame = nil
       inputs.insert(.resize(size), at: 0)
     }
-    if news.quit != 0 { inputs.append(.quit(QuitReason(signal: news.quit))) }
+    if events.quit != 0 { inputs.append(.quit(QuitReason(signal: events.quit))) }
     return inputs
   }
 
@@ -184,7 +186,7 @@ extension Console {
   ///
   /// It reads at most 64 KiB, so that endless input cannot prevent frames from being drawn.
   private mutating func read() -> Bool {
-    for piece in 0..<16 {
+    for chunk in 0..<16 {
       var count = 0
       let bytes = [UInt8](unsafeUninitializedCapacity: 4_096) { buffer, filled in
         guard let start = buffer.baseAddress else { return }
@@ -192,10 +194,10 @@ extension Console {
         filled = count
       }
       if count == 0 {
-        decoder.awaitsAnswer = ct_awaits_reply()
-        return piece > 0
+        decoder.awaitsReply = ct_awaits_reply()
+        return chunk > 0
       }
-      decoder.take(bytes)
+      decoder.feed(bytes)
     }
     return true
   }

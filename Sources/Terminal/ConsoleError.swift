@@ -13,13 +13,13 @@ package enum ConsoleError: Error, Hashable, Sendable {
   /// The process belongs to no terminal, as under cron or in a container without one.
   case noTerminal
   /// TERM is unset or empty.
-  case noName
+  case termNotSet
   /// The system has no terminfo entry for this value of TERM.
   case unknownName(String)
   /// The terminal cannot place its cursor or clear its screen.
   case dumb(String)
   /// A system call failed, with this error message.
-  case refused(String)
+  case systemError(String)
 
   init?(_ result: CTStart) {
     // Save `errno` before another call can change it.
@@ -28,10 +28,10 @@ package enum ConsoleError: Error, Hashable, Sendable {
     switch result {
     case .running: return nil
     case .noTerminal: self = .noTerminal
-    case .noName: self = .noName
+    case .noName: self = .termNotSet
     case .unknownName: self = .unknownName(name)
     case .dumb: self = .dumb(name)
-    case .failed: self = .refused(String(cString: strerror(reason)))
+    case .failed: self = .systemError(String(cString: strerror(reason)))
     }
   }
 }
@@ -39,13 +39,13 @@ package enum ConsoleError: Error, Hashable, Sendable {
 extension ConsoleError: CustomStringConvertible {
   /// The error message, followed in most cases by a suggestion on a second line.
   package var description: String {
-    let anotherName = "try: TERM=xterm-256color pbftscope"
+    let termAdvice = "try: TERM=xterm-256color pbftscope"
     return switch self {
     case .noTerminal: "there is no terminal to draw on\ntry: run it from a terminal window"
-    case .noName: "TERM is not set, so the terminal is unknown\n\(anotherName)"
-    case .unknownName(let name): "this system has no description of TERM=\(name)\n\(anotherName)"
-    case .dumb(let name): "TERM=\(name) cannot show a full screen\n\(anotherName)"
-    case .refused(let reason): "the terminal cannot be used: \(reason)"
+    case .termNotSet: "TERM is not set, so the terminal is unknown\n\(termAdvice)"
+    case .unknownName(let name): "this system has no description of TERM=\(name)\n\(termAdvice)"
+    case .dumb(let name): "TERM=\(name) cannot show a full screen\n\(termAdvice)"
+    case .systemError(let reason): "the terminal cannot be used: \(reason)"
     }
   }
 }

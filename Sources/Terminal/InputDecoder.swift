@@ -10,17 +10,17 @@ struct InputDecoder {
   /// The decoded inputs that have not been returned yet.
   private var inputs: [Input] = []
   private var state = State.text
-  private var letters: CharacterDecoder
+  private var characters: CharacterDecoder
   /// Whether the next character is part of an Alt key combination, which is ignored.
-  private var isAlternate = false
+  private var isAltKey = false
   /// The text received so far in a bracketed paste; nil outside a paste.
   private var pasted: String?
   private var mouse = MouseDecoder()
   /// The first bytes of the terminal reply that is being received; empty outside a reply.
-  private var answer: [UInt8] = []
+  private var replyBytes: [UInt8] = []
   /// Whether a query to the terminal is unanswered, so that an ESC more likely starts the reply
   /// than is a key press.
-  var awaitsAnswer = false
+  var awaitsReply = false
 
   private enum State {
     case text
@@ -29,9 +29,9 @@ struct InputDecoder {
     /// Inside a control sequence (`ESC [`), with the parameter bytes received so far.
     case control([UInt8])
     /// After `ESC O`, which is followed by one byte that names a key.
-    case shift
+    case singleShift
     /// After `ESC [ [`, which starts a function key on the Linux console.
-    case console
+    case linuxFunctionKey
     /// Inside a legacy mouse report (`ESC [ M`), with the button, column and row bytes received so
     /// far.
     case mouse([UInt8])
@@ -40,22 +40,22 @@ struct InputDecoder {
   }
 
   /// The maximum length of an escape sequence; a longer one is abandoned.
-  private static let longest = 4_096
+  private static let maxSequenceLength = 4_096
   /// The number of bytes kept of a terminal reply; all recognised replies are shorter.
-  private static let longestAnswer = 64
+  private static let maxReplyLength = 64
 
-  init(isLatin1: Bool = false) { letters = CharacterDecoder(isLatin1: isLatin1) }
+  init(isLatin1: Bool = false) { characters = CharacterDecoder(isLatin1: isLatin1) }
 
   /// Removes and returns the oldest decoded inputs, up to a limit.
-  mutating func take(most: Int = .max) -> [Input] {
-    defer { inputs.removeFirst(min(most, inputs.count)) }
-    return Array(inputs.prefix(most))
+  mutating func takeInputs(limit: Int = .max) -> [Input] {
+    defer { inputs.removeFirst(min(limit, inputs.count)) }
+    return Array(inputs.prefix(limit))
   }
 
   /// Removes and returns the latest background colour report, leaving other inputs queued.
   mutating func takeBackground() -> Input? {
-    let place = inputs.lastIndex { if case .background = $0 { true } else { false } }
-    return place.map { inputs.remove(at: $0) }
+    let index = inputs.lastIndex { if case .background = $0 { true } else { false } }
+    return index.map { inputs.remove(at: $0) }
   }
 
   /// Whether any decoded inputs are queued.
@@ -68,43 +68,43 @@ struct InputDecoder {
     if pasted != nil { return .seconds(10) }
     // The Escape key sends ESC alone, whereas the rest of a sequence follows at once or after a
     // short network delay.
-    if isKeyEscape { return .milliseconds(awaitsAnswer ? 500 : 50) }
+    if mayBeEscapeKey { return .milliseconds(awaitsReply ? 500 : 50) }
     if case .text = state { return nil }
-    return awaitsAnswer ? .seconds(3) : .milliseconds(500)
+    return awaitsReply ? .seconds(3) : .milliseconds(500)
   }
 
   /// Ends any unfinished sequence or paste, after no byte has arrived for `sequenceTimeout`.
-  mutating func pause() {
-    if isKeyEscape { add(.escape) }
+  mutating func handleTimeout() {
+    if mayBeEscapeKey { add(.escape) }
     state = .text
-    answer = []
-    isAlternate = false
+    replyBytes = []
+    isAltKey = false
     endPaste()
   }
 
-  mutating func take(_ bytes: some Sequence<UInt8>) { for byte in bytes { take(byte) } }
+  mutating func feed(_ bytes: some Sequence<UInt8>) { for byte in bytes { feed(byte) } }
 
-  private mutating func take(_ byte: UInt8) {
+  private mutating func feed(_ byte: UInt8) {
     if byte == Self.escape {
-      if isKeyEscape { add(.escape) }
-      if case .escape = state { answer = [] }
-      letters.forget()
-      isAlternate = false
+      if mayBeEscapeKey { add(.escape) }
+      if case .escape = state { replyBytes = [] }
+      characters.reset()
+      isAltKey = false
       state = .escape
       return
     }
     switch state {
-    case .text: takeText(byte)
-    case .escape: begin(byte)
-    case .control(let parameters): takeControl(byte, parameters)
-    case .shift:
+    case .text: handleTextByte(byte)
+    case .escape: beginSequence(byte)
+    case .control(let parameters): handleControlByte(byte, parameters)
+    case .singleShift:
       state = .text
       add(Key(shifted: byte))
-    case .console:
+    case .linuxFunctionKey:
       state = .text
       if (65...69).contains(byte) { add(.function(Int(byte) - 64)) }
-    case .mouse(let bytes): takeMouse(byte, bytes)
-    case .string(let length): takeString(byte, length)
+    case .mouse(let bytes): handleMouseByte(byte, bytes)
+    case .string(let length): handleStringByte(byte, length)
     }
   }
 
@@ -112,16 +112,16 @@ struct InputDecoder {
 
   /// Whether the last byte was an ESC that may be the Escape key, rather than the end of a terminal
   /// reply.
-  private var isKeyEscape: Bool { if case .escape = state { answer.isEmpty } else { false } }
+  private var mayBeEscapeKey: Bool { if case .escape = state { replyBytes.isEmpty } else { false } }
 
   // MARK: Text
 
-  private mutating func takeText(_ byte: UInt8) {
-    guard let scalar = letters.take(byte) else { return }
-    defer { isAlternate = false }
-    if isAlternate { return }
+  private mutating func handleTextByte(_ byte: UInt8) {
+    guard let scalar = characters.decode(byte) else { return }
+    defer { isAltKey = false }
+    if isAltKey { return }
     guard pasted == nil else {
-      if let pasted, pasted.utf8.count < Input.longestPaste {
+      if let pasted, pasted.utf8.count < Input.maxPasteBytes {
         self.pasted?.unicodeScalars.append(scalar == "\r" ? "\n" : scalar)
       }
       return
@@ -142,54 +142,54 @@ struct InputDecoder {
   // MARK: Sequences
 
   /// Handles the byte after ESC, which determines the kind of sequence.
-  private mutating func begin(_ byte: UInt8) {
-    if byte != UInt8(ascii: "\\") { answer = [] }
+  private mutating func beginSequence(_ byte: UInt8) {
+    if byte != UInt8(ascii: "\\") { replyBytes = [] }
     switch byte {
     case UInt8(ascii: "["): state = .control([])
-    case UInt8(ascii: "O"): state = .shift
+    case UInt8(ascii: "O"): state = .singleShift
     case UInt8(ascii: "\\"):
       state = .text
-      endAnswer()
+      endReply()
     // These bytes start the control strings OSC, DCS, APC, PM and SOS, which include terminal
     // replies.
     case UInt8(ascii: "]"), UInt8(ascii: "P"), UInt8(ascii: "_"), UInt8(ascii: "^"),
       UInt8(ascii: "X"):
       state = .string(0)
-      answer = [byte]
+      replyBytes = [byte]
     default:
       // Ignore Alt plus a character, so that it does not act as Escape followed by that key.
       state = .text
-      isAlternate = true
-      takeText(byte)
+      isAltKey = true
+      handleTextByte(byte)
     }
   }
 
   /// Handles a byte of a control string, which ends with BEL or `ESC \`.
-  private mutating func takeString(_ byte: UInt8, _ length: Int) {
+  private mutating func handleStringByte(_ byte: UInt8, _ length: Int) {
     if byte == 7 {
       state = .text
-      endAnswer()
-    } else if length == Self.longest {
+      endReply()
+    } else if length == Self.maxSequenceLength {
       state = .text
-      answer = []
+      replyBytes = []
     } else {
       state = .string(length + 1)
-      if answer.count < Self.longestAnswer { answer.append(byte) }
+      if replyBytes.count < Self.maxReplyLength { replyBytes.append(byte) }
     }
   }
 
-  private mutating func endAnswer() {
-    if pasted == nil, let isLight = Self.isLightBackground(answer) {
+  private mutating func endReply() {
+    if pasted == nil, let isLight = Self.isLightBackground(replyBytes) {
       inputs.append(.background(isLight: isLight))
     }
-    answer = []
+    replyBytes = []
   }
 
-  private mutating func takeControl(_ byte: UInt8, _ parameters: [UInt8]) {
+  private mutating func handleControlByte(_ byte: UInt8, _ parameters: [UInt8]) {
     switch byte {
     case 0x20..<0x40:
-      state = parameters.count < Self.longest ? .control(parameters + [byte]) : .text
-    case UInt8(ascii: "[") where parameters.isEmpty: state = .console
+      state = parameters.count < Self.maxSequenceLength ? .control(parameters + [byte]) : .text
+    case UInt8(ascii: "[") where parameters.isEmpty: state = .linuxFunctionKey
     case UInt8(ascii: "M") where parameters.isEmpty: state = .mouse([])
     case 0x40..<0x7F:
       state = .text
@@ -198,7 +198,7 @@ struct InputDecoder {
       // This byte cannot occur in a control sequence, so the sequence was truncated; treat the byte
       // as text.
       state = .text
-      takeText(byte)
+      handleTextByte(byte)
     }
   }
 
@@ -219,11 +219,11 @@ struct InputDecoder {
     }
   }
 
-  private mutating func takeMouse(_ byte: UInt8, _ bytes: [UInt8]) {
+  private mutating func handleMouseByte(_ byte: UInt8, _ bytes: [UInt8]) {
     // Each byte of a legacy mouse report is its value plus 32.
     guard byte >= 32 else {
       state = .text
-      takeText(byte)
+      handleTextByte(byte)
       return
     }
     let numbers = (bytes + [byte]).map { Int($0) - 32 }
@@ -250,20 +250,20 @@ extension InputDecoder {
   ///
   /// A report looks like `]11;rgb:ffff/ffff/ffff`, with one to four hex digits per channel. Some
   /// terminals send `rgba` and a fourth, alpha channel.
-  static func isLightBackground(_ answer: [UInt8]) -> Bool? {
-    let parts = String(decoding: answer, as: UTF8.self)
+  static func isLightBackground(_ reply: [UInt8]) -> Bool? {
+    let parts = String(decoding: reply, as: UTF8.self)
       .split(separator: ":", omittingEmptySubsequences: false)
     let counts = ["]11;rgb": 3, "]11;rgba": 4]
     guard parts.count == 2, let count = counts[String(parts[0])] else { return nil }
-    let shares = parts[1].split(separator: "/", omittingEmptySubsequences: false).map(share)
-    guard shares.count == count, !shares.contains(nil) else { return nil }
+    let channels = parts[1].split(separator: "/", omittingEmptySubsequences: false).map(intensity)
+    guard channels.count == count, !channels.contains(nil) else { return nil }
     // Weight the channels by perceived brightness: green most, then red, then blue.
-    let light = zip(shares, [299, 587, 114]).reduce(0) { $0 + ($1.0 ?? 0) * $1.1 }
-    return light > 500 * 1_000
+    let brightness = zip(channels, [299, 587, 114]).reduce(0) { $0 + ($1.0 ?? 0) * $1.1 }
+    return brightness > 500 * 1_000
   }
 
   /// Converts the hex digits of a colour channel to an intensity from 0 to 1,000.
-  private static func share(_ digits: Substring) -> Int? {
+  private static func intensity(_ digits: Substring) -> Int? {
     guard (1...4).contains(digits.utf8.count), digits.allSatisfy(\.isHexDigit),
       let number = Int(digits, radix: 16)
     else { return nil }

@@ -3,7 +3,7 @@ internal import Cells
 /// Decodes a terminal's mouse reports into `Mouse` events.
 struct MouseDecoder {
   /// The last pressed button, kept because legacy reports do not say which button was released.
-  private var held = Mouse.Button.left
+  private var lastPressed = Mouse.Button.left
 
   /// Decodes xterm's button code, column and row; returns nil for an unsupported event.
   ///
@@ -20,14 +20,14 @@ struct MouseDecoder {
     case 1: button = .middle
     case 2: button = .right
     case 3 where isRelease == nil && numbers[0] & 32 == 0:
-      return Mouse(held, .release, at: position)
+      return Mouse(lastPressed, .release, at: position)
     case 64: return isRelease == true ? nil : Mouse(.wheelUp, at: position)
     case 65: return isRelease == true ? nil : Mouse(.wheelDown, at: position)
     default: return nil
     }
     if isRelease == true { return Mouse(button, .release, at: position) }
     if numbers[0] & 32 != 0 { return Mouse(button, .drag, at: position) }
-    held = button
+    lastPressed = button
     return Mouse(button, at: position)
   }
 }

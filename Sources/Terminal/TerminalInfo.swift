@@ -11,9 +11,9 @@ package struct TerminalInfo: Sendable {
   /// The value of TERM; empty if it is not set.
   package let name: String
   /// The related terminal type that is used instead if TERM is unknown; otherwise nil.
-  package let relative: String?
+  package let fallbackName: String?
   /// Whether the program uses a built-in terminal description because the system has none.
-  package let isCarried: Bool
+  package let usesBuiltInDescription: Bool
   /// The reason why the terminal cannot show the full-screen interface; nil if it can.
   package let error: ConsoleError?
   /// The terminal's size; zero if the terminal does not report it.
@@ -21,22 +21,22 @@ package struct TerminalInfo: Sendable {
   /// The number of colours in the terminal's description.
   package let colours: Int
   /// The output encoding, taken from the locale.
-  package let letters: Encoding
+  package let encoding: Encoding
   /// Whether the terminal supports mouse reporting.
   package let hasMouse: Bool
 
   /// Inspects the process's controlling terminal.
   package init() {
     let name = String(cString: ct_term())
-    let survey = ct_capabilities()
+    let capabilities = ct_capabilities()
     self.name = name
-    let used = String(cString: ct_term())
-    relative = used == name ? nil : used
-    isCarried = survey.builtin
-    error = ConsoleError(survey.start)
-    size = Size(columns: Int(survey.columns), rows: Int(survey.rows))
-    colours = Int(survey.colours)
-    letters = survey.utf8 ? .utf8 : survey.latin1 ? .latin1 : .ascii
-    hasMouse = survey.mouse
+    let effectiveName = String(cString: ct_term())
+    fallbackName = effectiveName == name ? nil : effectiveName
+    usesBuiltInDescription = capabilities.builtin
+    error = ConsoleError(capabilities.start)
+    size = Size(columns: Int(capabilities.columns), rows: Int(capabilities.rows))
+    colours = Int(capabilities.colours)
+    encoding = capabilities.utf8 ? .utf8 : capabilities.latin1 ? .latin1 : .ascii
+    hasMouse = capabilities.mouse
   }
 }

@@ -57,8 +57,8 @@ struct PBFTScope: ParsableCommand {
     do {
       var command = try parseAsRoot()
       try command.run()
-    } catch let parseError as FileError {
-      Platform.exit(fail(parseError.line).rawValue)
+    } catch let fileError as FileError {
+      Platform.exit(fail(fileError.line).rawValue)
     } catch {
       let code = exitCode(for: error)
       let text = fullMessage(for: error)

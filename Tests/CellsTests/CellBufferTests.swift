@@ -52,16 +52,16 @@ import Testing
   @Test(arguments: [0, 1, 3, 200], [0, 1, 2, 60])
   func `drawing never traps, at any buffer size or position`(columns: Int, rows: Int) {
     var buffer = CellBuffer(size: Size(columns: columns, rows: rows), filledWith: Cell("x"))
-    let everywhere = [Int.min, -3, 0, 1, 59, Int.max]
-    for x in everywhere {
-      for y in everywhere {
-        let place = Position(x: x, y: y)
+    let coordinates = [Int.min, -3, 0, 1, 59, Int.max]
+    for x in coordinates {
+      for y in coordinates {
+        let position = Position(x: x, y: y)
         let region = Region(x: x, y: y, columns: y, rows: x)
-        buffer.put("text", at: place, ellipsis: "~")
+        buffer.put("text", at: position, ellipsis: "~")
         buffer.fill(region)
         buffer.box(region.inset(by: x), title: ["t"], lines: Glyphs.ascii.light)
-        buffer.horizontalLine(at: place, length: y, glyph: "-")
-        buffer.verticalLine(at: place, length: x, glyph: "|")
+        buffer.horizontalLine(at: position, length: y, glyph: "-")
+        buffer.verticalLine(at: position, length: x, glyph: "|")
         buffer[x, y] = .blank
       }
     }

@@ -25,13 +25,13 @@ import Testing
     (10, "primary   |"), (7, "primary   |"), (6, "prima~    |"), (1, "~         |"),
     (0, "          |"), (-3, "          |"),
   ])
-  func `truncated text ends in an ellipsis`(width: Int, picture: String) {
+  func `truncated text ends in an ellipsis`(width: Int, expected: String) {
     var buffer = CellBuffer(size: Size(columns: 11, rows: 1))
     buffer[10, 0] = Cell("|")
 
     buffer.put("primary", at: .zero, maxWidth: width, ellipsis: "~")
 
-    #expect(buffer.text == picture)
+    #expect(buffer.text == expected)
   }
 
   @Test func `spans keep their styles when drawn`() {
@@ -57,14 +57,14 @@ import Testing
   }
 
   @Test func `text wraps between words and keeps its styles`() {
-    let loud = Style(Role(1))
-    let spans: [Span] = ["R1 has 2 of ", Span("2f = 2 matching", loud), " PREPAREs"]
+    let highlighted = Style(Role(1))
+    let spans: [Span] = ["R1 has 2 of ", Span("2f = 2 matching", highlighted), " PREPAREs"]
 
     let lines = spans.wrapped(width: 14)
 
     #expect(lines.map(\.text) == ["R1 has 2 of", "2f = 2", "matching", "PREPAREs"])
-    #expect(lines[1] == [Span("2f = 2", loud)])
-    #expect(spans.wrapped(width: 18)[0] == ["R1 has 2 of ", Span("2f = 2", loud)])
+    #expect(lines[1] == [Span("2f = 2", highlighted)])
+    #expect(spans.wrapped(width: 18)[0] == ["R1 has 2 of ", Span("2f = 2", highlighted)])
     #expect([Span("abcdefgh")].wrapped(width: 3).map(\.text) == ["abc", "def", "gh"])
     #expect([Span("  two words")].wrapped(width: 5).map(\.text) == ["  two", "words"])
     #expect([Span("any")].wrapped(width: 0).isEmpty)

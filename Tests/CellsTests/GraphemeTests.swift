@@ -8,16 +8,17 @@ struct GraphemeSample: CustomTestStringConvertible {
   let name: String
   let text: String
   let columns: Int
-  let agreed: String
+  let portable: String
   /// The text that the buffer stores, which differs from `text` if the character is shortened or
   /// replaced.
   let drawn: String
 
-  init(_ name: String, _ text: String, _ columns: Int, agreed: String? = nil, drawn: String? = nil)
-  {
+  init(
+    _ name: String, _ text: String, _ columns: Int, portable: String? = nil, drawn: String? = nil
+  ) {
     (self.name, self.text, self.columns) = (name, text, columns)
     self.drawn = drawn ?? text
-    self.agreed = agreed ?? self.drawn
+    self.portable = portable ?? self.drawn
   }
 
   var testDescription: String { name }
@@ -34,25 +35,25 @@ struct GraphemeSample: CustomTestStringConvertible {
     GraphemeSample("Japanese", "の", 2),
     GraphemeSample("a Japanese letter and its mark", "ラ\u{309A}", 2),
     GraphemeSample("Korean", "한", 2),
-    GraphemeSample("Korean in pieces that are not composed", "ᄀ\u{119E}", 2, agreed: "??"),
+    GraphemeSample("Korean in pieces that are not composed", "ᄀ\u{119E}", 2, portable: "??"),
     GraphemeSample("a full-width letter", "Ａ", 2), GraphemeSample("a half-width one", "ｱ", 1),
-    GraphemeSample("a Chinese variant", "葛\u{E0100}", 2, agreed: "葛"),
+    GraphemeSample("a Chinese variant", "葛\u{E0100}", 2, portable: "葛"),
     GraphemeSample("punctuation", "。", 2),
     GraphemeSample("an emoji", "😀", 2), GraphemeSample("an emoji of the first plane", "⚡", 2),
-    GraphemeSample("an emoji of two", "👩‍💻", 2, agreed: "👩"),
-    GraphemeSample("an emoji of four", "👨‍👩‍👧‍👦", 2, agreed: "👨"),
-    GraphemeSample("the longest emoji", "👩🏻‍❤️‍💋‍👩🏿", 2, agreed: "👩"),
-    GraphemeSample("a colour of skin", "👍🏽", 2, agreed: "👍"),
-    GraphemeSample("a flag", "🇩🇪", 2, agreed: "DE"),
-    GraphemeSample("a flag of tags", "🏴󠁧󠁢󠁳󠁣󠁴󠁿", 2, agreed: "🏴"),
-    GraphemeSample("half a flag", "🇩", 2, agreed: "D "),
-    GraphemeSample("a text made an emoji", "❤️", 2, agreed: "❤ "),
-    GraphemeSample("the same as text", "❤", 1), GraphemeSample("a keycap", "1️⃣", 2, agreed: "1 "),
+    GraphemeSample("an emoji of two", "👩‍💻", 2, portable: "👩"),
+    GraphemeSample("an emoji of four", "👨‍👩‍👧‍👦", 2, portable: "👨"),
+    GraphemeSample("the longest emoji", "👩🏻‍❤️‍💋‍👩🏿", 2, portable: "👩"),
+    GraphemeSample("a colour of skin", "👍🏽", 2, portable: "👍"),
+    GraphemeSample("a flag", "🇩🇪", 2, portable: "DE"),
+    GraphemeSample("a flag of tags", "🏴󠁧󠁢󠁳󠁣󠁴󠁿", 2, portable: "🏴"),
+    GraphemeSample("half a flag", "🇩", 2, portable: "D "),
+    GraphemeSample("a text made an emoji", "❤️", 2, portable: "❤ "),
+    GraphemeSample("the same as text", "❤", 1), GraphemeSample("a keycap", "1️⃣", 2, portable: "1 "),
     GraphemeSample("Hebrew", "ש", 1), GraphemeSample("Hebrew with points", "ש\u{5B8}\u{5C1}", 1),
     GraphemeSample("Arabic", "م", 1),
     GraphemeSample("Thai", "กิ", 1),
-    GraphemeSample("a vowel beside its letter", "कि", 2, agreed: "क?"),
-    GraphemeSample("a letter that does not join", "ی\u{200C}", 1, agreed: "ی"),
+    GraphemeSample("a vowel beside its letter", "कि", 2, portable: "क?"),
+    GraphemeSample("a letter that does not join", "ی\u{200C}", 1, portable: "ی"),
     GraphemeSample("a dot", "●", 1),
     GraphemeSample("a mark without a letter", "\n\u{301}", 2, drawn: "??"),
     GraphemeSample("an escape", "\u{1B}", 1, drawn: "?"),
@@ -70,7 +71,7 @@ struct GraphemeSample: CustomTestStringConvertible {
 extension CellBuffer {
   /// A description of the first split wide character or wrong row width, or nil if the buffer has
   /// neither.
-  fileprivate var fault: String? {
+  fileprivate var inconsistency: String? {
     for y in 0..<size.rows {
       let row = Array(self.row(y))
       for x in row.indices {
@@ -92,64 +93,65 @@ extension CellBuffer {
 
 @Suite struct `Characters of every kind` {
   @Test(arguments: GraphemeSample.all)
-  func `each character takes its expected columns, alone and between others`(kind: GraphemeSample) {
-    #expect(kind.text.columns == kind.columns)
+  func `each character takes its expected columns, alone and between others`(sample: GraphemeSample)
+  {
+    #expect(sample.text.columns == sample.columns)
     for (before, after) in [("", ""), ("a", "b"), ("主", "节"), ("😀", "é")] {
       var buffer = CellBuffer(size: Size(columns: 10, rows: 1))
 
-      let used = buffer.put(before + kind.text + after + "|", at: .zero)
+      let used = buffer.put(before + sample.text + after + "|", at: .zero)
 
-      #expect(used == before.columns + kind.columns + after.columns + 1)
-      #expect(buffer.text == before + kind.drawn + after + "|")
-      #expect(buffer.portable.text == before + kind.agreed + after + "|")
-      #expect(buffer.fault == nil)
+      #expect(used == before.columns + sample.columns + after.columns + 1)
+      #expect(buffer.text == before + sample.drawn + after + "|")
+      #expect(buffer.portable.text == before + sample.portable + after + "|")
+      #expect(buffer.inconsistency == nil)
     }
   }
 
   @Test(arguments: GraphemeSample.all)
   func `clipping or drawing over a wide character never leaves half of it`(
-    kind: GraphemeSample
+    sample: GraphemeSample
   ) {
-    let text = "x" + kind.text + "主" + kind.text + "y"
+    let text = "x" + sample.text + "主" + sample.text + "y"
     let width = text.columns
-    var whole = CellBuffer(size: Size(columns: width, rows: 1))
-    whole.put(text, at: .zero)
+    var original = CellBuffer(size: Size(columns: width, rows: 1))
+    original.put(text, at: .zero)
     for x in -width...width {
       var buffer = CellBuffer(size: Size(columns: width, rows: 1), filledWith: Cell("."))
       buffer.put(text, at: Position(x: x, y: 0))
-      #expect(buffer.fault == nil)
+      #expect(buffer.inconsistency == nil)
       for length in 1...3 {
         let region = Region(x: x, y: 0, columns: length, rows: 1)
-        var filled = whole
+        var filled = original
         filled.fill(region, with: Cell("#"))
-        var restyled = whole
+        var restyled = original
         restyled.restyle(region) { $0.reverse }
-        var boxed = whole
+        var boxed = original
         boxed.box(region, lines: Glyphs.ascii.light)
-        var set = whole
-        set[x, 0] = whole[x + length, 0]
-        for (name, picture) in [
-          ("fill", filled), ("restyle", restyled), ("box", boxed), ("set", set),
+        var overwritten = original
+        overwritten[x, 0] = original[x + length, 0]
+        for (name, result) in [
+          ("fill", filled), ("restyle", restyled), ("box", boxed), ("set", overwritten),
         ] {
-          #expect(picture.fault == nil, "\(name) of \(length) at \(x): \(picture.text)")
+          #expect(result.inconsistency == nil, "\(name) of \(length) at \(x): \(result.text)")
         }
-        #expect(restyled.text == whole.text)
+        #expect(restyled.text == original.text)
       }
     }
   }
 
   @Test(arguments: GraphemeSample.all)
-  func `truncating and wrapping never split a character`(kind: GraphemeSample) {
-    let text = String(repeating: kind.text, count: 5)
+  func `truncating and wrapping never split a character`(sample: GraphemeSample) {
+    let text = String(repeating: sample.text, count: 5)
     for width in 0...12 {
       #expect(text.prefix(columns: width).columns <= width)
       #expect(text.suffix(columns: width).columns <= width)
       #expect(text.cut(columns: width, ellipsis: "~").columns <= max(width, 1))
       var buffer = CellBuffer(size: Size(columns: 12, rows: 1))
       let used = buffer.put(text, at: .zero, maxWidth: width, ellipsis: "~")
-      #expect(used == min(width, text.columns) && buffer.fault == nil)
+      #expect(used == min(width, text.columns) && buffer.inconsistency == nil)
       let lines = [Span(text)].wrapped(width: width)
-      #expect(lines.allSatisfy { $0.columns <= max(width, kind.columns) })
+      #expect(lines.allSatisfy { $0.columns <= max(width, sample.columns) })
     }
     #expect(text.prefix(columns: 99) == text && text.suffix(columns: 99) == text)
   }
@@ -165,31 +167,33 @@ extension CellBuffer {
 
   @Test func `random drawing operations never split a character`() {
     for seed in Seeds.part(0, of: 1, outOf: 200) {
-      var chance = SeededRandom(seed)
+      var random = SeededRandom(seed)
       var buffer = CellBuffer(
-        size: Size(columns: chance.below(14) + 1, rows: chance.below(3) + 1))
-      var deeds: [String] = []
+        size: Size(columns: random.below(14) + 1, rows: random.below(3) + 1))
+      var operations: [String] = []
       for _ in 0..<60 {
-        let text = (0..<chance.below(6)).map { _ in
-          GraphemeSample.all[chance.below(GraphemeSample.all.count)].text
+        let text = (0..<random.below(6)).map { _ in
+          GraphemeSample.all[random.below(GraphemeSample.all.count)].text
         }
         .joined()
-        let place = Position(x: chance.below(20) - 4, y: chance.below(4) - 1)
+        let position = Position(x: random.below(20) - 4, y: random.below(4) - 1)
         let region = Region(
-          x: place.x, y: place.y, columns: chance.below(8), rows: chance.below(3))
-        let style = Style(Role(UInt8(chance.below(3))))
-        let deed = chance.below(7)
-        deeds.append("\(deed) \(text) \(place) \(region)")
-        switch deed {
-        case 0, 1: buffer.put(text, at: place, style: style)
-        case 2: buffer.put(text, at: place, style: style, maxWidth: chance.below(9), ellipsis: "…")
+          x: position.x, y: position.y, columns: random.below(8), rows: random.below(3))
+        let style = Style(Role(UInt8(random.below(3))))
+        let operation = random.below(7)
+        operations.append("\(operation) \(text) \(position) \(region)")
+        switch operation {
+        case 0, 1: buffer.put(text, at: position, style: style)
+        case 2:
+          buffer.put(text, at: position, style: style, maxWidth: random.below(9), ellipsis: "…")
         case 3: buffer.fill(region, with: Cell("●", style))
         case 4: buffer.restyle(region) { _ in style }
         case 5: buffer.box(region, title: [Span(text, style)], lines: Glyphs.unicode.light)
-        default: buffer[place.x, place.y] = buffer[region.endX, region.y]
+        default: buffer[position.x, position.y] = buffer[region.endX, region.y]
         }
-        if let fault = buffer.fault {
-          fail("\(fault) after\n\(deeds.joined(separator: "\n"))\n\(buffer.text)", seed)
+        if let inconsistency = buffer.inconsistency {
+          fail(
+            "\(inconsistency) after\n\(operations.joined(separator: "\n"))\n\(buffer.text)", seed)
           break
         }
       }

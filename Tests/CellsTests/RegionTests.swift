@@ -5,8 +5,8 @@ import Testing
   let screen = Region(size: Size(columns: 80, rows: 24))
 
   @Test func `splitting a region gives two parts that cover it exactly`() {
-    let (footer, page) = screen.split(bottom: 1)
-    let (side, main) = page.split(right: 20)
+    let (footer, body) = screen.split(bottom: 1)
+    let (side, main) = body.split(right: 20)
 
     #expect(footer == Region(x: 0, y: 23, columns: 80, rows: 1))
     #expect(side == Region(x: 60, y: 0, columns: 20, rows: 23))

@@ -45,13 +45,13 @@ import Testing
   }
 
   @Test func `ASCII glyphs are all ASCII, and Unicode glyphs are one column wide`() {
-    func all(_ glyphs: Glyphs) -> [Unicode.Scalar] {
+    func allScalars(_ glyphs: Glyphs) -> [Unicode.Scalar] {
       ([glyphs, glyphs.light, glyphs.heavy] as [Any]).flatMap { Mirror(reflecting: $0).children }
         .compactMap { $0.value as? Unicode.Scalar }
     }
-    #expect(all(.ascii).count > 2 * 11)
-    #expect(all(.ascii).allSatisfy { $0.isASCII && $0 != " " })
-    #expect(all(.unicode).allSatisfy { $0.isOneColumnWide && !$0.properties.isEmoji })
+    #expect(allScalars(.ascii).count > 2 * 11)
+    #expect(allScalars(.ascii).allSatisfy { $0.isASCII && $0 != " " })
+    #expect(allScalars(.unicode).allSatisfy { $0.isOneColumnWide && !$0.properties.isEmoji })
   }
 
   @Test(arguments: [Glyphs.unicode, .ascii])
@@ -62,7 +62,7 @@ import Testing
     #expect(Set(replicas).count == replicas.count)
     let envelopes = [glyphs.delivery.kept, glyphs.held, glyphs.delivery.lost, glyphs.arrowRight]
     #expect(Set(envelopes).count == envelopes.count)
-    #expect(glyphs.running != glyphs.paused && glyphs.here != glyphs.mark)
+    #expect(glyphs.running != glyphs.paused && glyphs.currentPosition != glyphs.mark)
   }
 
   @Test func `a box drawn with the ASCII glyphs contains only ASCII`() {

@@ -4,23 +4,25 @@ import Testing
 
 @Suite struct `Conditions for accepting a message (§4.1 to §4.4)` {
   @Test(arguments: RejectedMessageCase.all)
-  func `a rejected message reports its rule and values and leaves the replica unchanged`(refused: RejectedMessageCase) {
+  func `a rejected message reports its rule and values and leaves the replica unchanged`(
+    testCase: RejectedMessageCase
+  ) {
     var replica = RejectedMessageCase.fixture.replica(1)
-    for message in refused.before { replica.take(message) }
+    for message in testCase.priorMessages { replica.deliver(message) }
     let before = replica
 
-    let effects = replica.step(.receive(refused.message, link: refused.message.author))
+    let effects = replica.step(.receive(testCase.message, link: testCase.message.author))
 
-    #expect(effects == [.observed(.judged(refused.finding))])
+    #expect(effects == [.observed(.judged(testCase.expectedResult))])
     // The only permitted change is the record of senders that are ahead of the window. With f + 1
     // such senders, the replica knows that it has fallen behind.
-    replica.epochState.aheadOfWindow = before.epochState.aheadOfWindow
+    replica.epochState.sendersAboveWindow = before.epochState.sendersAboveWindow
     #expect(replica == before)
   }
 
   @Test func `a stale timer does nothing`() {
     var replica = RejectedMessageCase.fixture.replica(1)
-    replica.take(RejectedMessageCase.proposed)
+    replica.deliver(RejectedMessageCase.prePrepareOfA)
     let before = replica
     #expect(
       replica.step(.timer(.viewChange, token: 99)) == [.observed(.held(.nothingNew(.timerCurrent)))]
@@ -33,11 +35,11 @@ import Testing
   @Test func `a request batch that arrives during a view change triggers no vote`() {
     let fixture = RejectedMessageCase.fixture
     var replica = fixture.replica(1)
-    replica.take(.prePrepare(fixture.prePrepare(0, 1, fixture.a.digest), nil))
+    replica.deliver(.prePrepare(fixture.prePrepare(0, 1, fixture.a.digest), nil))
     for other in [2, 3] {
-      replica.take(.prepare(fixture.prepare(0, 1, fixture.a.digest, from: other)))
+      replica.deliver(.prepare(fixture.prepare(0, 1, fixture.a.digest, from: other)))
     }
-    for message in RejectedMessageCase.leaving { replica.take(message) }
+    for message in RejectedMessageCase.viewChangesToView2 { replica.deliver(message) }
 
     let effects = replica.step(
       .receive(
@@ -53,24 +55,28 @@ import Testing
   @Test func `a backup sends PREPARE only once it has the requests for the digest`() {
     let fixture = RejectedMessageCase.fixture
     var replica = fixture.replica(1)
-    let bare = replica.step(
+    let effectsWithoutBatch = replica.step(
       .receive(
         .prePrepare(fixture.prePrepare(0, 1, fixture.a.digest), nil), link: .replica(ReplicaID(0))))
-    #expect(!bare.contains(.broadcast(.prepare(fixture.prepare(0, 1, fixture.a.digest, from: 1)))))
+    #expect(
+      !effectsWithoutBatch.contains(
+        .broadcast(.prepare(fixture.prepare(0, 1, fixture.a.digest, from: 1)))))
 
-    let whole = replica.step(
+    let effectsWithBatch = replica.step(
       .receive(
         .prePrepare(fixture.prePrepare(0, 1, fixture.a.digest), fixture.a),
         link: .replica(ReplicaID(0))))
-    #expect(whole.contains(.broadcast(.prepare(fixture.prepare(0, 1, fixture.a.digest, from: 1)))))
+    #expect(
+      effectsWithBatch.contains(
+        .broadcast(.prepare(fixture.prepare(0, 1, fixture.a.digest, from: 1)))))
   }
 
   @Test func `a missing batch is fetched from every replica that voted for it`() {
     let fixture = RejectedMessageCase.fixture
     var replica = fixture.replica(1)
-    replica.take(.prePrepare(fixture.prePrepare(0, 1, fixture.a.digest), nil))
+    replica.deliver(.prePrepare(fixture.prePrepare(0, 1, fixture.a.digest), nil))
     for other in [2, 3] {
-      replica.take(.prepare(fixture.prepare(0, 1, fixture.a.digest, from: other)))
+      replica.deliver(.prepare(fixture.prepare(0, 1, fixture.a.digest, from: other)))
     }
 
     let effects = replica.step(.timer(.resend, token: Replica.forcedToken))
@@ -85,10 +91,10 @@ import Testing
   @Test func `a state transfer does not end the wait for a NEW-VIEW`() {
     let fixture = RejectedMessageCase.fixture
     var replica = fixture.replica(1)
-    for message in RejectedMessageCase.leaving { replica.take(message) }
+    for message in RejectedMessageCase.viewChangesToView2 { replica.deliver(message) }
     #expect(replica.viewChangeTimer?.purpose == .newView)
     for other in [0, 2] {
-      replica.take(.checkpoint(fixture.checkpoint(6, fixture.a.digest, from: other)))
+      replica.deliver(.checkpoint(fixture.checkpoint(6, fixture.a.digest, from: other)))
     }
     #expect(replica.transfer?.sequence == SequenceNumber(6))
     #expect(replica.viewChangeTimer?.purpose == .newView)

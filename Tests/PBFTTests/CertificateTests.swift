@@ -3,57 +3,71 @@ import Testing
 
 /// A test case: a certificate with one defect, and the rule that must detect it.
 struct InvalidCertificateCase: Sendable, CustomTestStringConvertible {
-  let what: String
+  let defect: String
   let rule: Rule
   let viewChange: ViewChange
-  var testDescription: String { what }
+  var testDescription: String { defect }
 
   static let fixture = ReplicaFixture()
   static let digest = fixture.a.digest
-  static let other = fixture.b.digest
+  static let otherDigest = fixture.b.digest
 
   private static func proof(
-    _ what: String, _ prePrepare: PrePrepare, _ prepares: [Prepare]
+    _ defect: String, _ prePrepare: PrePrepare, _ prepares: [Prepare]
   ) -> InvalidCertificateCase {
     InvalidCertificateCase(
-      what: what, rule: .preparedProofs,
+      defect: defect, rule: .preparedProofs,
       viewChange: fixture.viewChange(
         2, from: 2, [PreparedProof(prePrepare: prePrepare, prepares: prepares)]))
   }
 
-  private static func stable(_ what: String, _ proof: StableProof) -> InvalidCertificateCase {
+  private static func stable(_ defect: String, _ proof: StableProof) -> InvalidCertificateCase {
     InvalidCertificateCase(
-      what: what, rule: .stableProof, viewChange: fixture.viewChange(2, from: 2, stable: proof))
+      defect: defect, rule: .stableProof, viewChange: fixture.viewChange(2, from: 2, stable: proof))
   }
 
   static let all: [InvalidCertificateCase] = {
-    let good = fixture.prePrepare(0, 1, digest)
-    let one = fixture.prepare(0, 1, digest, from: 1)
-    let two = fixture.prepare(0, 1, digest, from: 2)
+    let validPrePrepare = fixture.prePrepare(0, 1, digest)
+    let prepareFromR1 = fixture.prepare(0, 1, digest, from: 1)
+    let prepareFromR2 = fixture.prepare(0, 1, digest, from: 2)
     let state = Snapshot().digest
-    let marks = [0, 1].map { fixture.checkpoint(2, state, from: $0) }
-    func c(_ checkpoints: [Checkpoint], digest: Digest? = state) -> StableProof {
+    let twoCheckpoints = [0, 1].map { fixture.checkpoint(2, state, from: $0) }
+    func stableProof(_ checkpoints: [Checkpoint], digest: Digest? = state) -> StableProof {
       StableProof(sequence: SequenceNumber(2), digest: digest, checkpoints: checkpoints)
     }
     return [
-      proof("one PREPARE too few", good, [one]),
-      proof("one PREPARE twice", good, [one, one]),
-      proof("a PREPARE of the primary", good, [one, fixture.prepare(0, 1, digest, from: 0)]),
-      proof("a PREPARE for another digest", good, [one, fixture.prepare(0, 1, other, from: 2)]),
-      proof("a PREPARE for another number", good, [one, fixture.prepare(0, 2, digest, from: 2)]),
-      proof("a PREPARE of another view", good, [one, fixture.prepare(1, 1, digest, from: 2)]),
+      proof("one PREPARE too few", validPrePrepare, [prepareFromR1]),
+      proof("one PREPARE twice", validPrePrepare, [prepareFromR1, prepareFromR1]),
       proof(
-        "a PREPARE signed by another", good,
-        [one, fixture.prepare(0, 1, digest, from: 3, by: fixture.key(2))]),
-      proof("a PREPARE of nobody here", good, [one, fixture.prepare(0, 1, digest, from: 9)]),
-      proof("a PRE-PREPARE of a backup", fixture.prePrepare(0, 1, digest, from: 3), [one, two]),
+        "a PREPARE of the primary", validPrePrepare,
+        [prepareFromR1, fixture.prepare(0, 1, digest, from: 0)]),
+      proof(
+        "a PREPARE for another digest", validPrePrepare,
+        [prepareFromR1, fixture.prepare(0, 1, otherDigest, from: 2)]),
+      proof(
+        "a PREPARE for another number", validPrePrepare,
+        [prepareFromR1, fixture.prepare(0, 2, digest, from: 2)]),
+      proof(
+        "a PREPARE of another view", validPrePrepare,
+        [prepareFromR1, fixture.prepare(1, 1, digest, from: 2)]),
+      proof(
+        "a PREPARE signed by another", validPrePrepare,
+        [prepareFromR1, fixture.prepare(0, 1, digest, from: 3, by: fixture.key(2))]),
+      proof(
+        "a PREPARE of nobody here", validPrePrepare,
+        [prepareFromR1, fixture.prepare(0, 1, digest, from: 9)]),
+      proof(
+        "a PRE-PREPARE of a backup", fixture.prePrepare(0, 1, digest, from: 3),
+        [prepareFromR1, prepareFromR2]),
       proof(
         "a PRE-PREPARE signed by another", fixture.prePrepare(0, 1, digest, by: fixture.key(2)),
-        [one, two]),
+        [prepareFromR1, prepareFromR2]),
       proof(
         "a proof of the view asked for", fixture.prePrepare(2, 1, digest),
         [fixture.prepare(2, 1, digest, from: 1), fixture.prepare(2, 1, digest, from: 3)]),
-      proof("a proof of view -1", fixture.prePrepare(-1, 1, digest, from: 3), [one, two]),
+      proof(
+        "a proof of view -1", fixture.prePrepare(-1, 1, digest, from: 3),
+        [prepareFromR1, prepareFromR2]),
       proof(
         "a proof above the window", fixture.prePrepare(0, 5, digest),
         [1, 2].map { fixture.prepare(0, 5, digest, from: $0) }),
@@ -61,29 +75,34 @@ struct InvalidCertificateCase: Sendable, CustomTestStringConvertible {
         "a proof for number 0", fixture.prePrepare(0, 0, digest),
         [1, 2].map { fixture.prepare(0, 0, digest, from: $0) }),
       InvalidCertificateCase(
-        what: "two proofs for one number", rule: .preparedProofs,
+        defect: "two proofs for one number", rule: .preparedProofs,
         viewChange: fixture.viewChange(
           2, from: 2,
           [
-            PreparedProof(prePrepare: good, prepares: [one, two]),
+            PreparedProof(prePrepare: validPrePrepare, prepares: [prepareFromR1, prepareFromR2]),
             fixture.proof(1, 1, fixture.b, from: [0, 2]),
           ])),
       InvalidCertificateCase(
-        what: "a proof below the stable checkpoint", rule: .preparedProofs,
+        defect: "a proof below the stable checkpoint", rule: .preparedProofs,
         viewChange: fixture.viewChange(
-          2, from: 2, [PreparedProof(prePrepare: good, prepares: [one, two])],
+          2, from: 2,
+          [PreparedProof(prePrepare: validPrePrepare, prepares: [prepareFromR1, prepareFromR2])],
           stable: fixture.stable(2))),
-      stable("one CHECKPOINT too few", c(marks)),
-      stable("one CHECKPOINT twice", c(marks + [marks[0]])),
-      stable("a CHECKPOINT of another state", c(marks + [fixture.checkpoint(2, other, from: 2)])),
-      stable("a CHECKPOINT of another number", c(marks + [fixture.checkpoint(4, state, from: 2)])),
+      stable("one CHECKPOINT too few", stableProof(twoCheckpoints)),
+      stable("one CHECKPOINT twice", stableProof(twoCheckpoints + [twoCheckpoints[0]])),
+      stable(
+        "a CHECKPOINT of another state",
+        stableProof(twoCheckpoints + [fixture.checkpoint(2, otherDigest, from: 2)])),
+      stable(
+        "a CHECKPOINT of another number",
+        stableProof(twoCheckpoints + [fixture.checkpoint(4, state, from: 2)])),
       stable(
         "a CHECKPOINT signed by another",
-        c(marks + [fixture.checkpoint(2, state, from: 3, by: fixture.key(2))])),
+        stableProof(twoCheckpoints + [fixture.checkpoint(2, state, from: 3, by: fixture.key(2))])),
       stable(
         "a CHECKPOINT of nobody here",
-        c(marks + [fixture.checkpoint(2, state, from: 9, by: fixture.key(9))])),
-      stable("a stable checkpoint without a digest", c(marks, digest: nil)),
+        stableProof(twoCheckpoints + [fixture.checkpoint(2, state, from: 9, by: fixture.key(9))])),
+      stable("a stable checkpoint without a digest", stableProof(twoCheckpoints, digest: nil)),
       stable(
         "a stable checkpoint below 0",
         StableProof(sequence: SequenceNumber(-2), digest: nil, checkpoints: [])),
@@ -95,28 +114,30 @@ struct InvalidCertificateCase: Sendable, CustomTestStringConvertible {
   let fixture = ReplicaFixture()
 
   @Test(arguments: InvalidCertificateCase.all)
-  func `a VIEW-CHANGE with a defective certificate is rejected and changes no state`(corruption: InvalidCertificateCase) {
+  func `a VIEW-CHANGE with a defective certificate is rejected and changes no state`(
+    corruption: InvalidCertificateCase
+  ) {
     var replica = fixture.replica(1)
     let before = replica
 
-    let finding = replica.take(.viewChange(corruption.viewChange))
+    let result = replica.deliver(.viewChange(corruption.viewChange))
 
-    #expect(finding?.verdict == .refused)
-    #expect(finding?.rule == corruption.rule)
+    #expect(result?.verdict == .refused)
+    #expect(result?.rule == corruption.rule)
     #expect(replica == before)
   }
 
   @Test func `a VIEW-CHANGE with valid certificates is counted`() {
     var replica = fixture.replica(1)
-    let whole = fixture.viewChange(
+    let viewChange = fixture.viewChange(
       2, from: 2,
       [
         fixture.proof(0, 3, fixture.a, from: [1, 2]), fixture.proof(1, 4, fixture.b, from: [0, 3]),
       ], stable: fixture.stable(2))
 
-    let finding = replica.take(.viewChange(whole))
+    let result = replica.deliver(.viewChange(viewChange))
 
-    #expect(finding == .accepted(.viewChangeCounts, Values(.have, 1, .need, 3, .view, 2)))
-    #expect(replica.viewChanges == [whole])
+    #expect(result == .accepted(.viewChangeCounts, Values(.have, 1, .need, 3, .view, 2)))
+    #expect(replica.viewChanges == [viewChange])
   }
 }

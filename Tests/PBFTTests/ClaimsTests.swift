@@ -9,7 +9,7 @@ import Testing
 /// different requests.
 @Suite struct `New-view selection from unproven VIEW-CHANGE claims` {
   private static let (a, b) = (Digest(of: [1]), Digest(of: [2]))
-  private static let (start, state) = (Digest(of: [3]), Digest(of: [4]))
+  private static let (initialState, laterState) = (Digest(of: [3]), Digest(of: [4]))
   private static var null: Digest { Batch.null.digest }
 
   /// Returns one replica's claims: its checkpoints, and the (digest, view) pairs that it prepared
@@ -18,12 +18,14 @@ import Testing
     stable low: Int = 0, checkpoints: [Int] = [0], prepared: (Digest, Int)? = nil,
     prePrepared: [(Digest, Int)] = []
   ) -> Claims {
-    func entry(_ one: (Digest, Int)) -> Claims.Entry {
-      Claims.Entry(SequenceNumber(1), one.0, in: View(one.1))
+    func entry(_ digestAndView: (Digest, Int)) -> Claims.Entry {
+      Claims.Entry(SequenceNumber(1), digestAndView.0, in: View(digestAndView.1))
     }
     return Claims(
       low: SequenceNumber(low),
-      checkpoints: checkpoints.map { Claims.Entry(SequenceNumber($0), $0 == 0 ? start : state) },
+      checkpoints: checkpoints.map {
+        Claims.Entry(SequenceNumber($0), $0 == 0 ? initialState : laterState)
+      },
       prepared: prepared.map { [entry($0)] } ?? [],
       prePrepared: (prePrepared.isEmpty ? prepared.map { [$0] } ?? [] : prePrepared).map(entry))
   }
@@ -40,8 +42,9 @@ import Testing
       from: viewChanges, by: Membership(epoch: 1, since: .zero, leading: founders), logSize: 4,
       rulesOff: [])
     switch choice {
-    case .waits(let lack):
-      return "\(lack.have) of \(lack.need) for \(lack.sequence?.description ?? "a checkpoint")"
+    case .waits(let shortfall):
+      return
+        "\(shortfall.have) of \(shortfall.need) for \(shortfall.sequence?.description ?? "a checkpoint")"
     case .decided(let selection):
       let names = [Self.a: "A", Self.b: "B", Self.null: "null"]
       let rows = selection.rows.map { "\($0.sequence.number):\(names[$0.digest] ?? "?")" }
@@ -58,25 +61,27 @@ import Testing
     // Of 7 replicas, R0 and R1 are Byzantine. R2, R3 and R4 executed request A, and the checkpoint
     // after A is stable only at R2.
     let executed = Self.claims(checkpoints: [0, 1], prepared: (Self.a, 0))
-    let behind = Self.claims(stable: 1, checkpoints: [1])
-    let members = [Self.claims(), Self.claims(), behind, executed, Self.claims(), Self.claims()]
-    #expect(choice(members, of: 7) == "4 of 5 for n1")
-    #expect(choice(members + [executed], of: 7) == "from 1: ")
+    let checkpointed = Self.claims(stable: 1, checkpoints: [1])
+    let allClaims = [
+      Self.claims(), Self.claims(), checkpointed, executed, Self.claims(), Self.claims(),
+    ]
+    #expect(choice(allClaims, of: 7) == "4 of 5 for n1")
+    #expect(choice(allClaims + [executed], of: 7) == "from 1: ")
   }
 
   @Test func `one Byzantine claim to have prepared in a later view is not selected`() {
     let honest = Self.claims(prepared: (Self.a, 0))
-    let liar = Self.claims(prepared: (Self.b, 1))
-    #expect(choice([honest, liar, honest]) == "0 of 3 for n1")
-    #expect(choice([honest, liar, honest, honest]) == "from 0: 1:A")
+    let byzantine = Self.claims(prepared: (Self.b, 1))
+    #expect(choice([honest, byzantine, honest]) == "0 of 3 for n1")
+    #expect(choice([honest, byzantine, honest, honest]) == "from 0: 1:A")
   }
 
   @Test func `of two digests claimed in one view, neither is selected without a quorum`() {
-    let liar = Self.claims(prepared: (Self.b, 0))
+    let byzantine = Self.claims(prepared: (Self.b, 0))
     let prepared = Self.claims(prepared: (Self.a, 0))
     let deceived = Self.claims(prePrepared: [(Self.b, 0)])
-    #expect(choice([liar, prepared, deceived]) == "1 of 3 for n1")
-    #expect(choice([liar, prepared, deceived, prepared]) == "from 0: 1:A")
+    #expect(choice([byzantine, prepared, deceived]) == "1 of 3 for n1")
+    #expect(choice([byzantine, prepared, deceived, prepared]) == "from 0: 1:A")
   }
 
   @Test func `a prepared null request is re-proposed like any other request`() {
@@ -86,11 +91,11 @@ import Testing
 
   @Test func `a pre-prepare claim from an earlier view still supports its digest`() {
     // Request A prepared only at R3. View 1 then pre-prepared request B, which never prepared.
-    let both = Self.claims(prePrepared: [(Self.a, 0), (Self.b, 1)])
-    let holder = Self.claims(prepared: (Self.a, 0), prePrepared: [(Self.a, 0), (Self.b, 1)])
-    #expect(choice([both, both, holder]) == "from 0: 1:A")
-    let last = Self.claims(prePrepared: [(Self.b, 1)])
-    #expect(choice([last, last, holder]) == "2 of 3 for n1")
+    let prePreparedBoth = Self.claims(prePrepared: [(Self.a, 0), (Self.b, 1)])
+    let preparedA = Self.claims(prepared: (Self.a, 0), prePrepared: [(Self.a, 0), (Self.b, 1)])
+    #expect(choice([prePreparedBoth, prePreparedBoth, preparedA]) == "from 0: 1:A")
+    let prePreparedOnlyB = Self.claims(prePrepared: [(Self.b, 1)])
+    #expect(choice([prePreparedOnlyB, prePreparedOnlyB, preparedA]) == "2 of 3 for n1")
   }
 
   @Test func `with signed messages, a VIEW-CHANGE with unproven claims is rejected`() {
@@ -99,7 +104,8 @@ import Testing
     let claim = ViewChange(
       view: View(1), claims: Self.claims(), replica: ReplicaID(2), by: fixture.key(2))
     #expect(
-      replica.take(.viewChange(claim)) == .refused(.stableProof, Values(.have, 0, .need, 3, .n, 0)))
+      replica.deliver(.viewChange(claim))
+        == .refused(.stableProof, Values(.have, 0, .need, 3, .n, 0)))
     #expect(replica.viewChanges.isEmpty)
   }
 }

@@ -58,8 +58,9 @@ import Testing
 
   @Test func `a new epoch changes the state digest, and a fresh replica has the initial members`() {
     #expect(Self.state.digest != Snapshot().digest)
-    let founded = Self.fixture.replica(1)
-    #expect(founded.members(at: SequenceNumber(9)) == Self.fixture.settings.founders)
+    let initialEpochReplica = Self.fixture.replica(1)
+    #expect(
+      initialEpochReplica.members(at: SequenceNumber(9)) == Self.fixture.settings.initialMembers)
   }
 
   @Test func `a restored replica uses the primary and quorum of its stored membership`() {
@@ -68,9 +69,9 @@ import Testing
     #expect(replica.needs.quorum == 4 && replica.needs.prepares == 3)
     // R4 is not in the initial membership.
     let vote = Message.prepare(Self.fixture.prepare(Self.view, 5, Self.fixture.a.digest, from: 4))
-    #expect(replica.take(vote)?.verdict != .refused)
-    var founded = Self.fixture.replica(1)
-    #expect(founded.take(vote)?.rule == .knownSender)
+    #expect(replica.deliver(vote)?.verdict != .refused)
+    var initialEpochReplica = Self.fixture.replica(1)
+    #expect(initialEpochReplica.deliver(vote)?.rule == .knownSender)
     // Changing the settings during a run does not restore the initial membership.
     var settings = Self.fixture.settings
     settings.rulesOff = [.join]
@@ -80,7 +81,7 @@ import Testing
 
   @Test func `a CHECKPOINT counts only if its sender is a member at that sequence number`() {
     var replica = Self.replica()
-    func rule(_ message: Message) -> Rule? { replica.take(message)?.rule }
+    func rule(_ message: Message) -> Rule? { replica.deliver(message)?.rule }
     let digest = Self.fixture.a.digest
     #expect(rule(.checkpoint(Self.checkpoint(6, digest, from: 5))) == .knownSender)
     #expect(rule(.checkpoint(Self.checkpoint(4, digest, from: 4))) == .knownSender)
@@ -90,26 +91,26 @@ import Testing
   @Test func `a CHECKPOINT counts only if signed for the epoch of its sequence number`() {
     var replica = Self.replica()
     #expect(
-      replica.take(.checkpoint(Self.checkpoint(6, Self.state.digest, from: 2, in: 0)))?.rule
+      replica.deliver(.checkpoint(Self.checkpoint(6, Self.state.digest, from: 2, in: 0)))?.rule
         == .sameEpoch)
     for (epoch, signers) in [(0, 3), (1, 0)] {
       let votes = (0...2).map { Self.checkpoint(4, Self.state.digest, from: $0, in: epoch) }
       let proof = EpochProof(
         members: Self.state.epochs[0], service: Self.state.serviceDigest, checkpoints: votes)
-      #expect(proof.signers(among: Self.fixture.settings.founders, after: []) == signers)
-      let change = Self.fixture.viewChange(1, from: 2, stable: proof.stable(after: []))
+      #expect(proof.signerCount(among: Self.fixture.settings.initialMembers, after: []) == signers)
+      let change = Self.fixture.viewChange(1, from: 2, stable: proof.startingCheckpoint(after: []))
       #expect(replica.rejection(of: change)?.rule == (epoch == 0 ? nil : .stableProof))
     }
   }
 
   @Test func `a checkpoint certificate needs a quorum of the members at its sequence number`() {
     let replica = Self.replica()
-    func refusal(_ stable: StableProof) -> Rule? {
+    func rejectingRule(_ stable: StableProof) -> Rule? {
       replica.rejection(of: Self.fixture.viewChange(1, from: 2, stable: stable))?.rule
     }
-    #expect(refusal(Self.stable(4, from: [0, 1, 2])) == nil)
-    #expect(refusal(Self.stable(4, from: [0, 1, 4])) == .stableProof)
-    #expect(refusal(Self.stable(6, from: [0, 1, 2])) == .stableProof)
-    #expect(refusal(Self.stable(6, from: [0, 1, 2, 4])) == nil)
+    #expect(rejectingRule(Self.stable(4, from: [0, 1, 2])) == nil)
+    #expect(rejectingRule(Self.stable(4, from: [0, 1, 4])) == .stableProof)
+    #expect(rejectingRule(Self.stable(6, from: [0, 1, 2])) == .stableProof)
+    #expect(rejectingRule(Self.stable(6, from: [0, 1, 2, 4])) == nil)
   }
 }

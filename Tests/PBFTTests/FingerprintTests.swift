@@ -46,18 +46,18 @@ import Testing
     ]
     for group in groups { #expect(Set(group).count == group.count, "\(group)") }
     var seen: Set<UInt64> = []
-    for one in 0..<300 { for other in 0..<300 { seen.insert(bits(one, other)) } }
+    for first in 0..<300 { for second in 0..<300 { seen.insert(bits(first, second)) } }
     #expect(seen.count == 90_000)
   }
 
   @Test func `flipping any input bit changes about half of the fingerprint's bits`() {
-    let start = bits(1, 2, 3)
-    for place in 0..<3 {
+    let baseline = bits(1, 2, 3)
+    for index in 0..<3 {
       for bit in 0..<64 {
         var words: [UInt64] = [1, 2, 3]
-        words[place] ^= 1 << UInt64(bit)
-        let changed = (bits(words[0], words[1], words[2]) ^ start).nonzeroBitCount
-        #expect((12...52).contains(changed), "bit \(bit) of word \(place) changes \(changed)")
+        words[index] ^= 1 << UInt64(bit)
+        let changed = (bits(words[0], words[1], words[2]) ^ baseline).nonzeroBitCount
+        #expect((12...52).contains(changed), "bit \(bit) of word \(index) changes \(changed)")
       }
     }
   }
@@ -66,8 +66,8 @@ import Testing
 
   @Test func `a message fingerprint depends on the signer but not on the signature scheme`() {
     let fixture = ReplicaFixture()
-    var real = ReplicaFixture()
-    real.scheme = .ed25519
+    var ed25519Fixture = ReplicaFixture()
+    ed25519Fixture.scheme = .ed25519
     let digest = fixture.a.digest
     let prepares = [
       fixture.prepare(0, 1, digest, from: 1), fixture.prepare(0, 1, digest, from: 2),
@@ -76,8 +76,8 @@ import Testing
       fixture.prepare(1, 1, digest, from: 1), fixture.prepare(0, 1, fixture.b.digest, from: 1),
     ]
     #expect(Set(prepares.map { bits(Message.prepare($0)) }).count == prepares.count)
-    #expect(bits(prepares[0]) == bits(real.prepare(0, 1, digest, from: 1)))
-    #expect(bits(real.prepare(0, 1, digest, from: 1, by: .broken)) == bits(prepares[3]))
+    #expect(bits(prepares[0]) == bits(ed25519Fixture.prepare(0, 1, digest, from: 1)))
+    #expect(bits(ed25519Fixture.prepare(0, 1, digest, from: 1, by: .broken)) == bits(prepares[3]))
 
     // A batch's fingerprint covers both its requests and the validity of their signatures.
     let forged = Batch([fixture.request(0, by: fixture.key(ofClient: 1))])
@@ -86,9 +86,9 @@ import Testing
 
   @Test func `equal replicas have equal fingerprints, and each event changes them`() {
     let fixture = ReplicaFixture()
-    var (one, other) = (fixture.replica(1), fixture.replica(1))
-    var seen: Set<UInt64> = [bits(one)]
-    #expect(bits(fixture.replica(2)) != bits(one))
+    var (first, second) = (fixture.replica(1), fixture.replica(1))
+    var seen: Set<UInt64> = [bits(first)]
+    #expect(bits(fixture.replica(2)) != bits(first))
     let digest = fixture.a.digest
     let events: [Message] = [
       .request(fixture.request(0)), .prePrepare(fixture.prePrepare(0, 1, digest), fixture.a),
@@ -98,15 +98,15 @@ import Testing
       .commit(fixture.commit(0, 1, digest, from: 3)),
     ]
     for message in events {
-      _ = one.step(.receive(message, link: message.author))
-      #expect(one != other && bits(one) != bits(other), "\(message.kind)")
-      _ = other.step(.receive(message, link: message.author))
-      #expect(one == other && bits(one) == bits(other), "\(message.kind)")
-      #expect(seen.insert(bits(one)).inserted, "\(message.kind)")
+      _ = first.step(.receive(message, link: message.author))
+      #expect(first != second && bits(first) != bits(second), "\(message.kind)")
+      _ = second.step(.receive(message, link: message.author))
+      #expect(first == second && bits(first) == bits(second), "\(message.kind)")
+      #expect(seen.insert(bits(first)).inserted, "\(message.kind)")
     }
-    #expect(one.lastExecuted == SequenceNumber(1))
-    let before = bits(one)
-    one.corruptState()
-    #expect(bits(one) != before)
+    #expect(first.lastExecuted == SequenceNumber(1))
+    let before = bits(first)
+    first.corruptState()
+    #expect(bits(first) != before)
   }
 }

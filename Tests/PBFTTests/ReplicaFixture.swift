@@ -98,12 +98,12 @@ struct ReplicaFixture {
 extension Replica {
   /// Delivers a message from its author and returns the result of the replica's rule check.
   @discardableResult
-  mutating func take(_ message: Message) -> RuleResult? {
+  mutating func deliver(_ message: Message) -> RuleResult? {
     guard
-      case .observed(.judged(let finding))? = step(.receive(message, link: message.author)).first
+      case .observed(.judged(let result))? = step(.receive(message, link: message.author)).first
     else {
       return nil
     }
-    return finding
+    return result
   }
 }

@@ -28,7 +28,7 @@ import Testing
   }
 
   @Test func `the rules of Multi-Paxos do not cite the VR paper`() {
-    for rule in Rule.allCases where rule.isOf(.paxos) {
+    for rule in Rule.allCases where rule.applies(to: .paxos) {
       let source: String = rule.section(in: .paxos)
       #expect(source == "extension" || source.hasPrefix("PMS "), "\(rule.name)")
     }

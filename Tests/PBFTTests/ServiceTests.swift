@@ -19,11 +19,11 @@ import Testing
   }
 
   @Test func `the result of two appends depends on their execution order`() {
-    var one = KeyValueStore()
-    var other = KeyValueStore()
-    for value in ["a", "b"] { _ = one.execute(.append(key: "x", value: value)) }
-    for value in ["b", "a"] { _ = other.execute(.append(key: "x", value: value)) }
-    #expect(one["x"] == "ab" && other["x"] == "ba" && one != other)
+    var first = KeyValueStore()
+    var second = KeyValueStore()
+    for value in ["a", "b"] { _ = first.execute(.append(key: "x", value: value)) }
+    for value in ["b", "a"] { _ = second.execute(.append(key: "x", value: value)) }
+    #expect(first["x"] == "ab" && second["x"] == "ba" && first != second)
   }
 
   @Test func `an overflowing sum resets to 0, and an overlong value keeps its suffix`() {
@@ -31,25 +31,25 @@ import Testing
     _ = store.execute(.put(key: "n", value: String(Int.max)))
     #expect(store.execute(.add(key: "n", amount: 1)) == "0")
     for _ in 0..<100 { _ = store.execute(.append(key: "t", value: "abcde")) }
-    #expect(store["t"]?.utf8.count == KeyValueStore.longestValue)
+    #expect(store["t"]?.utf8.count == KeyValueStore.maxValueLength)
     #expect(store["t"]?.hasSuffix("abcde") == true)
   }
 
   @Test func `equal states have equal digests, regardless of the operations that built them`() {
-    var one = Snapshot()
-    var other = Snapshot()
-    for key in ["a", "b", "c"] { _ = one.store.execute(.put(key: key, value: key)) }
-    for key in ["c", "z", "a", "b"] { _ = other.store.execute(.put(key: key, value: key)) }
-    #expect(one.digest != other.digest)
-    _ = other.store.execute(.delete(key: "z"))
-    #expect(one == other && one.digest == other.digest)
+    var first = Snapshot()
+    var second = Snapshot()
+    for key in ["a", "b", "c"] { _ = first.store.execute(.put(key: key, value: key)) }
+    for key in ["c", "z", "a", "b"] { _ = second.store.execute(.put(key: key, value: key)) }
+    #expect(first.digest != second.digest)
+    _ = second.store.execute(.delete(key: "z"))
+    #expect(first == second && first.digest == second.digest)
   }
 
   @Test func `the last replies are part of the state`() {
-    var answered = Snapshot()
-    answered.replies[ClientID(1)] = ReplyTable.Entry(timestamp: Timestamp(1), result: "r")
-    #expect(answered.digest != Snapshot().digest)
-    #expect(answered.replies.all.map(\.client) == [ClientID(1)])
+    var withReply = Snapshot()
+    withReply.replies[ClientID(1)] = ReplyTable.Entry(timestamp: Timestamp(1), result: "r")
+    #expect(withReply.digest != Snapshot().digest)
+    #expect(withReply.replies.all.map(\.client) == [ClientID(1)])
   }
 }
 
@@ -60,10 +60,10 @@ import Testing
     encoder.append(258)
     encoder.append(-1)
     encoder.append("é")
-    let one: [UInt8] = [0, 0, 0, 0, 0, 0, 0, 1, 84]
+    let tag: [UInt8] = [0, 0, 0, 0, 0, 0, 0, 1, 84]
     let number: [UInt8] = [0, 0, 0, 0, 0, 0, 1, 2]
     let text: [UInt8] = [0, 0, 0, 0, 0, 0, 0, 2, 0xC3, 0xA9]
-    #expect(encoder.bytes == one + number + Array(repeating: 255, count: 8) + text)
+    #expect(encoder.bytes == tag + number + Array(repeating: 255, count: 8) + text)
   }
 
   @Test func `different splits of the same text encode to different bytes`() {
@@ -85,9 +85,9 @@ import Testing
 
   @Test func `the digest of a batch depends on its requests and their order`() {
     let fixture = ReplicaFixture()
-    let (one, other) = (fixture.request(0), fixture.request(1))
-    #expect(Batch([one, other]).digest != Batch([other, one]).digest)
-    #expect(Batch([one]).digest != Batch([one, other]).digest)
+    let (first, second) = (fixture.request(0), fixture.request(1))
+    #expect(Batch([first, second]).digest != Batch([second, first]).digest)
+    #expect(Batch([first]).digest != Batch([first, second]).digest)
     #expect(Batch([]).digest == Batch.null.digest && Batch.null.isNull)
   }
 }

@@ -15,7 +15,7 @@ import Testing
     let bytes = try #require(fixture.key(1).signatureBytes(for: content("PREPARE")))
     #expect(bytes.count == 64)
     #expect(fixture.key(1).verifies(bytes, over: content("PREPARE")))
-    #expect(fixture.prepare(0, 1, digest, from: 1).isOfAuthor)
+    #expect(fixture.prepare(0, 1, digest, from: 1).isFromClaimedSender)
   }
 
   @Test func `a signature does not verify with a different key`() throws {
@@ -51,10 +51,10 @@ import Testing
   @Test(arguments: Scheme.allCases)
   func `a message signed with another participant's key is not authentic`(scheme: Scheme) {
     let fixture = ReplicaFixture(scheme: scheme)
-    #expect(!fixture.prepare(0, 1, digest, from: 1, by: fixture.key(2)).isOfAuthor)
-    #expect(!fixture.request(0, by: fixture.key(0)).isOfAuthor)
-    #expect(!fixture.viewChange(1, from: 1, by: fixture.key(3)).isOfAuthor)
-    #expect(fixture.viewChange(1, from: 1).isOfAuthor)
+    #expect(!fixture.prepare(0, 1, digest, from: 1, by: fixture.key(2)).isFromClaimedSender)
+    #expect(!fixture.request(0, by: fixture.key(0)).isFromClaimedSender)
+    #expect(!fixture.viewChange(1, from: 1, by: fixture.key(3)).isFromClaimedSender)
+    #expect(fixture.viewChange(1, from: 1).isFromClaimedSender)
   }
 
   @Test func `the ideal and Ed25519 signature schemes produce equal messages`() {
@@ -72,7 +72,7 @@ import Testing
     #expect(proposal.signedBy == .replica(ReplicaID(0)))
     let verdicts = (1...3).map { number in
       var replica = fixture.replica(number)
-      return replica.take(proposal)?.rule
+      return replica.deliver(proposal)?.rule
     }
     #expect(verdicts == [.onePrePrepare, .authentic, .onePrePrepare])
   }

@@ -13,9 +13,11 @@ import Testing
   }
 
   @Test func `only the expected PBFT rules give a reason why they cannot be disabled`() {
-    let firm = Rule.allCases.filter { $0.isOf(.pbft) && $0.cannotBeOff != nil }
+    let mandatoryRules = Rule.allCases.filter {
+      $0.applies(to: .pbft) && $0.reasonCannotBeDisabled != nil
+    }
     #expect(
-      firm == [
+      mandatoryRules == [
         .knownSender, .assignNumber, .prepareCounts, .commitCounts, .prePrepared, .dataWanted,
         .dataHeld, .viewChangeCounts, .administratorAsks, .changeForEpoch, .oneChange, .sameEpoch,
         .epochProof, .oldKeysErased, .clientWindow, .claimsInWindow,
@@ -23,24 +25,25 @@ import Testing
   }
 
   @Test func `vote thresholds depend on which rules are disabled`() {
-    func needs(_ off: RuleSet, _ cluster: Cluster = .four) -> [Int] {
-      let needs = Settings(cluster: cluster, rulesOff: off).needs
+    func thresholds(_ disabledRules: RuleSet, _ cluster: Cluster = .four) -> [Int] {
+      let thresholds = Settings(cluster: cluster, rulesOff: disabledRules).needs
       return [
-        needs.prepares, needs.quorum, needs.stable, needs.vouching, needs.join, needs.newView,
-        needs.replies,
+        thresholds.prepares, thresholds.quorum, thresholds.stable, thresholds.stateTransfer,
+        thresholds.join, thresholds.newView,
+        thresholds.replies,
       ]
     }
-    #expect(needs([]) == [2, 3, 3, 2, 2, 3, 2])
-    #expect(needs([.prepared]) == [1, 3, 3, 2, 2, 3, 2])
-    #expect(needs([.quorum]) == [1, 2, 2, 2, 2, 2, 2])
-    #expect(needs([.primaryVotes]) == [3, 3, 3, 2, 2, 3, 2])
-    #expect(needs([.stableCheckpoint]) == [2, 3, 2, 2, 2, 3, 2])
-    #expect(needs([.checkpointVouched]) == [2, 3, 3, 1, 2, 3, 2])
-    #expect(needs([.joinWeak]) == [2, 3, 3, 2, 1, 3, 2])
-    #expect(needs([.newViewQuorum]) == [2, 3, 3, 2, 2, 2, 2])
-    #expect(needs([.replyQuorum]) == [2, 3, 3, 2, 2, 3, 1])
-    #expect(needs([.clusterSize], .three) == [2, 3, 3, 2, 2, 3, 2])
-    #expect(needs([.clusterSize, .quorum], .three) == [1, 2, 2, 2, 2, 2, 2])
+    #expect(thresholds([]) == [2, 3, 3, 2, 2, 3, 2])
+    #expect(thresholds([.prepared]) == [1, 3, 3, 2, 2, 3, 2])
+    #expect(thresholds([.quorum]) == [1, 2, 2, 2, 2, 2, 2])
+    #expect(thresholds([.primaryVotes]) == [3, 3, 3, 2, 2, 3, 2])
+    #expect(thresholds([.stableCheckpoint]) == [2, 3, 2, 2, 2, 3, 2])
+    #expect(thresholds([.checkpointVouched]) == [2, 3, 3, 1, 2, 3, 2])
+    #expect(thresholds([.joinWeak]) == [2, 3, 3, 2, 1, 3, 2])
+    #expect(thresholds([.newViewQuorum]) == [2, 3, 3, 2, 2, 2, 2])
+    #expect(thresholds([.replyQuorum]) == [2, 3, 3, 2, 2, 3, 1])
+    #expect(thresholds([.clusterSize], .three) == [2, 3, 3, 2, 2, 3, 2])
+    #expect(thresholds([.clusterSize, .quorum], .three) == [1, 2, 2, 2, 2, 2, 2])
     var settings = Settings()
     settings.rulesOff.insert(.quorum)
     #expect(settings.needs.quorum == 2)
@@ -64,17 +67,17 @@ import Testing
 
   @Test func `rule coverage counts passed and failed checks but ignores disabled rules`() {
     var coverage = Coverage()
-    let refused = RuleResult.refused(.withinWatermarks, Values(.n, 14))
-    coverage.count(refused, of: .commit)
+    let rejection = RuleResult.refused(.withinWatermarks, Values(.n, 14))
+    coverage.count(rejection, of: .commit)
     #expect(coverage[.authentic] == (1, 0))
     #expect(coverage[.withinWatermarks] == (0, 1))
     #expect(coverage[.oneVote] == (0, 0))
     coverage.count(.accepted(.commitCounts, Values(.have, 2, .need, 3)), of: .commit)
     #expect(coverage[.withinWatermarks] == (1, 1))
     #expect(coverage[.committed] == (0, 1))
-    let twice = Coverage.merge(coverage, coverage)
-    #expect(twice[.authentic] == (4, 0))
-    coverage.count(refused, of: .commit, without: [.withinWatermarks, .authentic])
+    let doubled = Coverage.merge(coverage, coverage)
+    #expect(doubled[.authentic] == (4, 0))
+    coverage.count(rejection, of: .commit, without: [.withinWatermarks, .authentic])
     #expect(coverage[.authentic] == (2, 0) && coverage[.withinWatermarks] == (1, 1))
   }
 }

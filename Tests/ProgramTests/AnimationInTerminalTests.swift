@@ -3,7 +3,8 @@ import TmuxSupport
 
 extension RealProgram {
   @Suite struct `The Network and Diagram tabs in a terminal` {
-    @Test func `the Network and Diagram tabs show an equivocation that ends in a view change`() async throws
+    @Test func `the Network and Diagram tabs show an equivocation that ends in a view change`()
+      async throws
     {
       let tmux = try Tmux()
       try tmux.runProgram("--no-journal --no-tour --page network")

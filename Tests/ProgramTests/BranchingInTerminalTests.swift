@@ -13,48 +13,50 @@ extension RealProgram {
     func `a branched session can be compared, saved, killed and resumed`()
       async throws
     {
-      var twin = try await MirroredTerminal.started(
+      var mirror = try await MirroredTerminal.started(
         demo: "2-primary-crash.pbft", columns: 100, rows: 30)
-      let stops = try await twin.playToTheEnd()
-      let crashed = twin.model.history
-      #expect(crashed.world.replicas[2].view == View(1))
+      let stops = try await mirror.playToTheEnd()
+      let mainHistory = mirror.model.history
+      #expect(mainHistory.world.replicas[2].view == View(1))
 
       // Go back to before the primary's crash, and crash a backup instead.
-      try await twin.command("back until R3 prepared 3")
-      let fork = twin.model.history.step
-      #expect(fork < crashed.end && !twin.model.world.isCrashed(ReplicaID(0)))
-      try twin.type("1c")
-      try await twin.waitUntilScreenMatches()
-      try await twin.command("run until alice/2 accepted")
-      let other = twin.model.history
-      #expect(other.branches.map(\.name) == ["main", "crash-R1"])
-      #expect(other.branches[1].fork == fork && other.branches[0].end == crashed.end)
-      #expect(other.world.replicas[2].view == View(0))
-      #expect(other.world.replicas[2].lastExecuted == SequenceNumber(3))
+      try await mirror.command("back until R3 prepared 3")
+      let fork = mirror.model.history.step
+      #expect(fork < mainHistory.end && !mirror.model.world.isCrashed(ReplicaID(0)))
+      try mirror.type("1c")
+      try await mirror.waitUntilScreenMatches()
+      try await mirror.command("run until alice/2 accepted")
+      let branchedHistory = mirror.model.history
+      #expect(branchedHistory.branches.map(\.name) == ["main", "crash-R1"])
+      #expect(
+        branchedHistory.branches[1].fork == fork
+          && branchedHistory.branches[0].end == mainHistory.end)
+      #expect(branchedHistory.world.replicas[2].view == View(0))
+      #expect(branchedHistory.world.replicas[2].lastExecuted == SequenceNumber(3))
 
-      try twin.type("T")
-      let timeline = try await twin.waitUntilScreenMatches()
+      try mirror.type("T")
+      let timeline = try await mirror.waitUntilScreenMatches()
       #expect(timeline.contains("main") && timeline.contains("crash-R1"))
-      try twin.type("v")
-      let comparison = try await twin.waitUntilScreenMatches()
+      try mirror.type("v")
+      let comparison = try await mirror.waitUntilScreenMatches()
       #expect(comparison.contains("crash-R1 and main, which split after step \(fork)"))
       #expect(comparison.contains("≠"))
-      try twin.type("vC")
-      for _ in 0..<3 { try twin.type("h") }
-      try await twin.waitUntilScreenMatches()
-      let path = "\(twin.terminal.stateHome)/story.pbft"
-      try twin.type(":save \"\(path)\"")
-      try twin.terminal.press("Enter")
-      try await twin.terminal.shows("saved: ")
-      try twin.press(.escape, "Escape")
-      let before = try await twin.waitUntilScreenMatches()
+      try mirror.type("vC")
+      for _ in 0..<3 { try mirror.type("h") }
+      try await mirror.waitUntilScreenMatches()
+      let path = "\(mirror.terminal.stateHome)/story.pbft"
+      try mirror.type(":save \"\(path)\"")
+      try mirror.terminal.press("Enter")
+      try await mirror.terminal.shows("saved: ")
+      try mirror.press(.escape, "Escape")
+      let before = try await mirror.waitUntilScreenMatches()
 
-      var resumed = try await twin.killedAndResumed()
+      var resumed = try await mirror.killedAndResumed()
       let screen = try await resumed.waitUntilScreenMatches()
       let history = resumed.model.history
-      for picture in [before, screen] {
-        #expect(picture.contains(history.world.stateHash.short))
-        #expect(picture.contains(" crash-R1 step \(history.step)/\(history.end) "))
+      for frame in [before, screen] {
+        #expect(frame.contains(history.world.stateHash.short))
+        #expect(frame.contains(" crash-R1 step \(history.step)/\(history.end) "))
       }
       #expect(history.step == history.end - 3)
       // Reload the journal and the saved file, to check them independently of the model that draws
@@ -66,16 +68,16 @@ extension RealProgram {
         #expect(loaded.history.branches.map(\.end) == history.branches.map(\.end))
         #expect(loaded.history.world == history.world)
         #expect(loaded.history.world.stateHash == history.world.stateHash)
-        #expect(loaded.reached.count == stops)
+        #expect(loaded.reachedStops.count == stops)
       }
 
       // The resumed program appends to the same journal and survives a second kill.
       try resumed.type("r")
       for _ in 0..<3 { try resumed.press(.right, "Right") }
       try await resumed.waitUntilScreenMatches()
-      let again = try await resumed.killedAndResumed()
-      #expect(try again.loadedJournal().history.world == again.model.history.world)
-      #expect(try again.journals().count == 1)
+      let resumedAgain = try await resumed.killedAndResumed()
+      #expect(try resumedAgain.loadedJournal().history.world == resumedAgain.model.history.world)
+      #expect(try resumedAgain.journals().count == 1)
     }
   }
 }

@@ -6,32 +6,33 @@ extension RealProgram {
   @Suite struct `Three protocols side by side` {
     /// Every screen is compared with the drawing of a model that received the same keys.
     @Test(arguments: [(80, 24), (120, 36)])
-    func `the Compare tab steps forwards and back through the Byzantine-fault lesson`(columns: Int, rows: Int) async throws
-    {
-      var twin = try await MirroredTerminal.started(
+    func `the Compare tab steps forwards and back through the Byzantine-fault lesson`(
+      columns: Int, rows: Int
+    ) async throws {
+      var mirror = try await MirroredTerminal.started(
         demo: "demos/32-one-lie.pbft", columns: columns, rows: rows)
-      var forked = 0
+      var stopsWithViolation = 0
       for stop in 1...7 {
-        try twin.press(.character(" "), "Space")
-        let picture = try await twin.waitUntilScreenMatches()
-        #expect(picture.contains(" \(stop)/7 "))
-        #expect(picture.contains("─ VR") && picture.contains("─ Multi-Paxos"))
-        if picture.contains("VIOLATED agreement") { forked += 1 }
+        try mirror.press(.character(" "), "Space")
+        let screen = try await mirror.waitUntilScreenMatches()
+        #expect(screen.contains(" \(stop)/7 "))
+        #expect(screen.contains("─ VR") && screen.contains("─ Multi-Paxos"))
+        if screen.contains("VIOLATED agreement") { stopsWithViolation += 1 }
       }
-      #expect(forked >= 4)
+      #expect(stopsWithViolation >= 4)
       for _ in 0..<15 {
-        try twin.press(.left, "Left")
-        try await twin.waitUntilScreenMatches()
+        try mirror.press(.left, "Left")
+        try await mirror.waitUntilScreenMatches()
       }
       for _ in 0..<15 {
-        try twin.press(.right, "Right")
-        try await twin.waitUntilScreenMatches()
+        try mirror.press(.right, "Right")
+        try await mirror.waitUntilScreenMatches()
       }
-      try twin.press(.down, "Down")
-      try twin.press(.enter, "Enter")
-      #expect(try await twin.waitUntilScreenMatches().contains("R2 "))
-      try twin.press(.escape, "Escape")
-      #expect(try await twin.waitUntilScreenMatches().contains("─ Multi-Paxos"))
+      try mirror.press(.down, "Down")
+      try mirror.press(.enter, "Enter")
+      #expect(try await mirror.waitUntilScreenMatches().contains("R2 "))
+      try mirror.press(.escape, "Escape")
+      #expect(try await mirror.waitUntilScreenMatches().contains("─ Multi-Paxos"))
     }
   }
 }

@@ -11,38 +11,38 @@ extension RealProgram {
     func `the replica panes match the model at every step of the primary-crash demo`(
       columns: Int, rows: Int
     ) async throws {
-      var twin = try await MirroredTerminal.started(
+      var mirror = try await MirroredTerminal.started(
         demo: "2-primary-crash.pbft", columns: columns, rows: rows)
 
       // Each press of Space runs the lesson's commands up to its next stop.
-      while !twin.hasExecuted(3, at: 2, in: 1) {
-        try twin.press(.character(" "), "Space")
-        if twin.model.tab != .cluster { try twin.type("C") }
-        twin.expectPanes(try await twin.waitUntilScreenMatches())
+      while !mirror.hasExecuted(3, at: 2, in: 1) {
+        try mirror.press(.character(" "), "Space")
+        if mirror.model.tab != .cluster { try mirror.type("C") }
+        mirror.expectPanes(try await mirror.waitUntilScreenMatches())
       }
-      let end = twin.model.history.step
+      let end = mirror.model.history.step
       #expect(end > 100)
-      try twin.press(.home, "Home")
-      try await twin.waitUntilScreenMatches()
-      #expect(twin.model.history.step == 0)
+      try mirror.press(.home, "Home")
+      try await mirror.waitUntilScreenMatches()
+      #expect(mirror.model.history.step == 0)
 
-      while twin.model.history.step < end {
-        try twin.press(.right, "Right")
-        twin.expectPanes(try await twin.waitUntilScreenMatches())
+      while mirror.model.history.step < end {
+        try mirror.press(.right, "Right")
+        mirror.expectPanes(try await mirror.waitUntilScreenMatches())
       }
-      #expect(twin.hasExecuted(3, at: 2, in: 1))
-      while twin.model.history.step > 0 {
-        try twin.press(.left, "Left")
-        twin.expectPanes(try await twin.waitUntilScreenMatches())
+      #expect(mirror.hasExecuted(3, at: 2, in: 1))
+      while mirror.model.history.step > 0 {
+        try mirror.press(.left, "Left")
+        mirror.expectPanes(try await mirror.waitUntilScreenMatches())
       }
     }
   }
 }
 
 extension MirroredTerminal {
-  fileprivate func hasExecuted(_ number: Int, at replica: Int, in view: Int) -> Bool {
+  fileprivate func hasExecuted(_ sequence: Int, at replica: Int, in view: Int) -> Bool {
     let replica = model.world.replicas[replica]
-    return replica.lastExecuted.number >= number && replica.view.number == view
+    return replica.lastExecuted.number >= sequence && replica.view.number == view
   }
 
   /// Checks that each pane on the screen shows its replica's view, watermarks and phases.
@@ -52,20 +52,21 @@ extension MirroredTerminal {
     for (index, replica) in model.world.replicas.enumerated() {
       let pane = rows.map { String($0.dropFirst(index * width).prefix(width)) }
         .prefix { !$0.hasPrefix("└") && !$0.hasPrefix("┗") }.joined(separator: "\n")
-      let place = "R\(index) at step \(model.history.step) of \(size.columns)x\(size.rows)"
+      let context = "R\(index) at step \(model.history.step) of \(size.columns)x\(size.rows)"
 
       let view = pane.firstMatch(of: #/view (\d+)/#)
-      #expect(view.flatMap { Int($0.output.1) } == replica.view.number, "view of \(place)")
-      #expect(pane.contains("watermarks \(replica.low.number)-\(replica.high.number)"), "\(place)")
-      let numbers = pane.matches(of: #/(\d+) +[A-Z] +(pre-prepared|prepared|committed|executed)/#)
+      #expect(view.flatMap { Int($0.output.1) } == replica.view.number, "view of \(context)")
+      #expect(
+        pane.contains("watermarks \(replica.low.number)-\(replica.high.number)"), "\(context)")
+      let slotRows = pane.matches(of: #/(\d+) +[A-Z] +(pre-prepared|prepared|committed|executed)/#)
       let hasPhase =
         replica.lastExecuted > .zero || replica.log.slots.contains { $0.prePrepare != nil }
-      #expect(numbers.isEmpty != hasPhase, "\(place): \(pane)")
-      for match in numbers {
+      #expect(slotRows.isEmpty != hasPhase, "\(context): \(pane)")
+      for match in slotRows {
         let n = SequenceNumber(Int(match.output.1) ?? 0)
         #expect(
           match.output.2 == (n <= replica.lastExecuted ? "executed" : replica.phase(of: n).word),
-          "\(n) at \(place)")
+          "\(n) at \(context)")
       }
     }
   }

@@ -13,12 +13,12 @@ extension RealProgram {
       try terminal.press("Escape")
       try await terminal.shows("you left the tour")
       try terminal.press("q")
-      try await terminal.leftWith(0)
+      try await terminal.expectExit(status: 0)
       try terminal.runProgram(isFirstRun: true)
       let screen = try await terminal.shows("? help")
       #expect(!screen.contains("1/5"))
       try terminal.press("q")
-      try await terminal.leftWith(0)
+      try await terminal.expectExit(status: 0)
     }
 
     @Test func `the --tour flag starts the tour after the first run`() async throws {
@@ -26,7 +26,7 @@ extension RealProgram {
       try terminal.runProgram("--tour --no-journal")
       try await terminal.shows("1/5 Press")
       try terminal.press("q")
-      try await terminal.leftWith(0)
+      try await terminal.expectExit(status: 0)
     }
   }
 }

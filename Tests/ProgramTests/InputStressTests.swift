@@ -5,72 +5,78 @@ import TmuxSupport
 
 extension RealProgram {
   @Suite struct `Input stress` {
-    @Test func `the screen stays correct when rapid resizes interleave with key presses`() async throws {
-      var twin = try await MirroredTerminal.started()
-      var chance = SeededRandom(seed: 3)
+    @Test func `the screen stays correct when rapid resizes interleave with key presses`()
+      async throws
+    {
+      var mirror = try await MirroredTerminal.started()
+      var random = SeededRandom(seed: 3)
       for _ in 0..<40 {
-        try twin.resize(columns: 1 + chance.below(180), rows: 1 + chance.below(60))
-        try twin.press(.right, "Right")
+        try mirror.resize(columns: 1 + random.below(180), rows: 1 + random.below(60))
+        try mirror.press(.right, "Right")
       }
-      try twin.resize(columns: 90, rows: 26)
-      try await twin.waitUntilScreenMatches()
+      try mirror.resize(columns: 90, rows: 26)
+      try await mirror.waitUntilScreenMatches()
     }
 
     @Test func `the screen stays correct when a key is held down`() async throws {
-      var twin = try await MirroredTerminal.started()
+      var mirror = try await MirroredTerminal.started()
       for key in ["l", "n", "h", "]", "c", "t"] {
-        try twin.type(String(repeating: key, count: 60))
-        try await twin.waitUntilScreenMatches()
+        try mirror.type(String(repeating: key, count: 60))
+        try await mirror.waitUntilScreenMatches()
       }
     }
 
     @Test func `the screen stays correct after random clicks and scrolling`() async throws {
-      var twin = try await MirroredTerminal.started()
-      try twin.type("llllll")
-      var chance = SeededRandom(seed: 5)
+      var mirror = try await MirroredTerminal.started()
+      try mirror.type("llllll")
+      var random = SeededRandom(seed: 5)
       // Avoid the last row, where a click could quit the program or start a run.
       for _ in 0..<60 {
-        let button = [0, 0, 0, 1, 2, 64, 65][chance.below(7)]
-        try twin.click(chance.below(80), chance.below(23), button: button)
+        let button = [0, 0, 0, 1, 2, 64, 65][random.below(7)]
+        try mirror.click(random.below(80), random.below(23), button: button)
       }
-      try twin.click(500, 200)
-      try await twin.waitUntilScreenMatches()
+      try mirror.click(500, 200)
+      try await mirror.waitUntilScreenMatches()
     }
 
-    @Test func `the screen stays correct for letter keys, with and without the help window`() async throws {
-      var twin = try await MirroredTerminal.started()
+    @Test func `the screen stays correct for letter keys, with and without the help window`()
+      async throws
+    {
+      var mirror = try await MirroredTerminal.started()
       // The keys s (write files) and S (list demos) are omitted because the model alone cannot
       // perform them.
       let letters = "abcdefghijklmnoprtuvwxyzABCDEFGHIJKLMNOPQRTUVWXYZ"
       for letter in letters {
-        try twin.type(String(letter))
-        try await twin.waitUntilScreenMatches()
+        try mirror.type(String(letter))
+        try await mirror.waitUntilScreenMatches()
       }
-      try twin.type("?" + letters)
-      try twin.press(.escape, "Escape")
-      try await twin.waitUntilScreenMatches()
+      try mirror.type("?" + letters)
+      try mirror.press(.escape, "Escape")
+      try await mirror.waitUntilScreenMatches()
     }
 
     @Test(arguments: [
       "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ", "crash R0 R1 ;;; \"'(", "\\\\\\((((",
       "request alice append é漢字", "forge ######", "run until not not (", "delay R0>R1 999999999s",
     ])
-    func `invalid input keeps the command palette open until Esc is pressed`(text: String) async throws {
-      var twin = try await MirroredTerminal.started()
-      let page = try twin.terminal.screen()
+    func `invalid input keeps the command palette open until Esc is pressed`(text: String)
+      async throws
+    {
+      var mirror = try await MirroredTerminal.started()
+      let initialScreen = try mirror.terminal.screen()
 
-      try twin.type(":" + text)
-      try await twin.waitUntilScreenMatches()
-      try twin.press(.enter, "Enter")
-      let answer = try await twin.waitUntilScreenMatches()
+      try mirror.type(":" + text)
+      try await mirror.waitUntilScreenMatches()
+      try mirror.press(.enter, "Enter")
+      let answer = try await mirror.waitUntilScreenMatches()
       #expect(answer.contains("Command"))
-      try twin.press(.escape, "Escape")
-      try await twin.waitUntilScreenMatches()
-      #expect(twin.model.overlay == nil)
+      try mirror.press(.escape, "Escape")
+      try await mirror.waitUntilScreenMatches()
+      #expect(mirror.model.overlay == nil)
 
-      try twin.type("hl")
-      try await twin.waitUntilScreenMatches()
-      #expect(try twin.terminal.screen().count == page.count)
+      try mirror.type("hl")
+      try await mirror.waitUntilScreenMatches()
+      #expect(try mirror.terminal.screen().count == initialScreen.count)
     }
   }
 }

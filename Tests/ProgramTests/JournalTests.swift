@@ -11,26 +11,28 @@ extension RealProgram {
   @Suite struct `The autosave journal` {
     // A real NUL in an argument would cut off the failure message.
     @Test(arguments: ["step 1", "crsh R0\n", "st␀␀␀", "␀␀␀␀"])
-    func `a truncated last journal line is reported and kept, and a new journal is started`(written: String)
+    func `a truncated last journal line is reported and kept, and a new journal is started`(
+      written: String
+    )
       async throws
     {
       let line = written.replacing("␀", with: "\u{0}")
-      var twin = try await MirroredTerminal.started()
-      for _ in 0..<4 { try twin.press(.right, "Right") }
-      try await twin.waitUntilScreenMatches()
-      try twin.kill()
-      let journal = try #require(try twin.journals().first)
-      let whole = try String(contentsOfFile: journal, encoding: .utf8)
-      #expect(whole.hasSuffix("\n"))
-      try (whole + line).write(toFile: journal, atomically: false, encoding: .utf8)
+      var mirror = try await MirroredTerminal.started()
+      for _ in 0..<4 { try mirror.press(.right, "Right") }
+      try await mirror.waitUntilScreenMatches()
+      try mirror.kill()
+      let journal = try #require(try mirror.journals().first)
+      let intactText = try String(contentsOfFile: journal, encoding: .utf8)
+      #expect(intactText.hasSuffix("\n"))
+      try (intactText + line).write(toFile: journal, atomically: false, encoding: .utf8)
 
-      var resumed = try await twin.resumed(
-        saying: "ignored the last line")
+      var resumed = try await mirror.resumed(
+        expecting: "ignored the last line")
 
       #expect(resumed.model.history.step == 5)
       try resumed.press(.right, "Right")
       try await resumed.waitUntilScreenMatches()
-      #expect(try String(contentsOfFile: journal, encoding: .utf8) == whole + line)
+      #expect(try String(contentsOfFile: journal, encoding: .utf8) == intactText + line)
       #expect(try resumed.journals().count == 2)
       #expect(try resumed.loadedJournal().report.lines == [])
     }
@@ -38,43 +40,45 @@ extension RealProgram {
     @Test func `no journal is written before the first action, or ever with --no-journal`()
       async throws
     {
-      var twin = try await MirroredTerminal.started()
-      try twin.type("?")
-      try await twin.waitUntilScreenMatches()
-      #expect(try twin.journals() == [])
-      try twin.kill()
-      let terminal = twin.terminal
+      var mirror = try await MirroredTerminal.started()
+      try mirror.type("?")
+      try await mirror.waitUntilScreenMatches()
+      #expect(try mirror.journals() == [])
+      try mirror.kill()
+      let terminal = mirror.terminal
       try terminal.restart()
       try terminal.runProgram("--no-journal")
       try await terminal.shows("q quit")
       try terminal.press("Right", "Right")
       try await terminal.shows("step 3")
-      #expect(try twin.journals() == [])
+      #expect(try mirror.journals() == [])
       try terminal.press("q")
-      try await terminal.leftWith(0)
+      try await terminal.expectExit(status: 0)
       try terminal.runProgram("resume")
       try await terminal.shows("there is nothing to resume in")
-      try await terminal.leftWith(2)
+      try await terminal.expectExit(status: 2)
     }
 
-    @Test func `a journal open in a running program is listed but cannot be resumed`() async throws {
-      var twin = try await MirroredTerminal.started()
-      try twin.press(.right, "Right")
-      try await twin.waitUntilScreenMatches()
+    @Test func `a journal open in a running program is listed but cannot be resumed`() async throws
+    {
+      var mirror = try await MirroredTerminal.started()
+      try mirror.press(.right, "Right")
+      try await mirror.waitUntilScreenMatches()
       let program = builtProgram("pbftscope")
-      let environment = "XDG_STATE_HOME='\(twin.terminal.stateHome)'"
+      let environment = "XDG_STATE_HOME='\(mirror.terminal.stateHome)'"
       let list = try Tmux.shell("\(environment) '\(program)' resume --list")
       #expect(
         list.contains(
           #/^\d{4}-\d\d-\d\d \d\d:\d\d:\d\d  step 2  open now  untitled  \/.*\.pbft$/#),
         "\(list)")
-      let taken = try Tmux.shell("\(environment) '\(program)' resume || echo $?")
-      #expect(taken.contains("is open in a running program"))
-      #expect(taken.hasSuffix("\n2"), "\(taken)")
+      let resumeOutput = try Tmux.shell("\(environment) '\(program)' resume || echo $?")
+      #expect(resumeOutput.contains("is open in a running program"))
+      #expect(resumeOutput.hasSuffix("\n2"), "\(resumeOutput)")
 
-      try twin.kill()
-      let free = try Tmux.shell("\(environment) '\(program)' resume --list")
-      #expect(!free.contains("open now") && free.contains("step 2"), "\(free)")
+      try mirror.kill()
+      let listAfterKill = try Tmux.shell("\(environment) '\(program)' resume --list")
+      #expect(
+        !listAfterKill.contains("open now") && listAfterKill.contains("step 2"), "\(listAfterKill)")
     }
 
     @Test func `only the newest twenty journals are kept`() async throws {
@@ -91,8 +95,8 @@ extension RealProgram {
       try "mine".write(toFile: folder + "/notes.txt", atomically: false, encoding: .utf8)
       try terminal.runProgram()
       try await terminal.shows("q quit")
-      let left = try FileManager.default.contentsOfDirectory(atPath: folder).sorted()
-      #expect(left == names.suffix(20) + ["notes.txt", "toured"])
+      let remaining = try FileManager.default.contentsOfDirectory(atPath: folder).sorted()
+      #expect(remaining == names.suffix(20) + ["notes.txt", "toured"])
 
       try terminal.press("n")
       try await terminal.eventually(
@@ -101,7 +105,9 @@ extension RealProgram {
       ) { $0.prefix(19) == names.suffix(19) && $0.count == 22 }
     }
 
-    @Test func `the program reports that autosave is off when there is no state folder`() async throws {
+    @Test func `the program reports that autosave is off when there is no state folder`()
+      async throws
+    {
       let terminal = try Tmux(columns: 120, environment: "-u HOME -u XDG_STATE_HOME")
       try terminal.runProgram()
       try await terminal.shows(
@@ -122,44 +128,44 @@ extension RealProgram {
       }
       try terminal.press("q")
       try await terminal.shows("pbftscope: the latest steps were not autosaved: /dev/null")
-      try await terminal.leftWith(0)
+      try await terminal.expectExit(status: 0)
     }
 
     @Test func `autosave catches up as soon as the journal folder is writable again`()
       async throws
     {
-      var twin = try await MirroredTerminal.started(columns: 200)
-      let folder = twin.terminal.stateHome + "/pbftscope"
+      var mirror = try await MirroredTerminal.started(columns: 200)
+      let folder = mirror.terminal.stateHome + "/pbftscope"
       let hidden = folder + "-hidden"
       // Temporarily replace the journal folder with a regular file.
       try FileManager.default.moveItem(atPath: folder, toPath: hidden)
       try "no folder".write(toFile: folder, atomically: false, encoding: .utf8)
-      try twin.press(.right, "Right")
-      try await twin.terminal.shows("autosave is paused: ")
+      try mirror.press(.right, "Right")
+      try await mirror.terminal.shows("autosave is paused: ")
       try FileManager.default.removeItem(atPath: folder)
       try FileManager.default.moveItem(atPath: hidden, toPath: folder)
-      try await twin.terminal.eventually(
+      try await mirror.terminal.eventually(
         "it is journalled again",
         {
-          try twin.press(.right, "Right")
-          return try twin.journals().count
+          try mirror.press(.right, "Right")
+          return try mirror.journals().count
         }
       ) { $0 == 1 }
       // The next key press clears the autosave message.
-      try twin.press(.left, "Left")
-      try await twin.waitUntilScreenMatches()
-      #expect(try twin.loadedJournal().history.world == twin.model.history.world)
+      try mirror.press(.left, "Left")
+      try await mirror.waitUntilScreenMatches()
+      #expect(try mirror.loadedJournal().history.world == mirror.model.history.world)
     }
 
     @Test func `a deleted journal is rewritten in full`() async throws {
-      var twin = try await MirroredTerminal.started()
-      for _ in 0..<3 { try twin.press(.right, "Right") }
-      try await twin.waitUntilScreenMatches()
-      try FileManager.default.removeItem(atPath: twin.terminal.stateHome + "/pbftscope")
-      #expect(try twin.journals() == [])
-      try twin.press(.right, "Right")
-      try await twin.waitUntilScreenMatches()
-      #expect(try twin.loadedJournal().history.world == twin.model.history.world)
+      var mirror = try await MirroredTerminal.started()
+      for _ in 0..<3 { try mirror.press(.right, "Right") }
+      try await mirror.waitUntilScreenMatches()
+      try FileManager.default.removeItem(atPath: mirror.terminal.stateHome + "/pbftscope")
+      #expect(try mirror.journals() == [])
+      try mirror.press(.right, "Right")
+      try await mirror.waitUntilScreenMatches()
+      #expect(try mirror.loadedJournal().history.world == mirror.model.history.world)
     }
 
     @Test func `the journal ends with a complete line when the disk fills up`() async throws {
@@ -173,7 +179,7 @@ extension RealProgram {
         try await terminal.shows("step \(step)/\(step) ")
       }
       try terminal.press("q")
-      try await terminal.leftWith(0)
+      try await terminal.expectExit(status: 0)
       let folder = terminal.stateHome + "/pbftscope"
       let names = try FileManager.default.contentsOfDirectory(atPath: folder)
       let name = try #require(names.first { $0.hasSuffix(".pbft") })
@@ -214,23 +220,23 @@ extension MirroredTerminal {
   /// restored.
   func killedAndResumed() async throws -> MirroredTerminal {
     try kill()
-    return try await resumed(saying: "resumed the last session")
+    return try await resumed(expecting: "resumed the last session")
   }
 
   /// Starts the program again after a kill, waits for `message`, and pairs the program with a model
   /// of the current session.
   func resumed(
-    _ arguments: String = "resume", saying words: String
+    _ arguments: String = "resume", expecting message: String
   ) async throws -> MirroredTerminal {
     try terminal.restart()
     try terminal.runProgram(arguments)
-    try await terminal.shows(words)
+    try await terminal.shows(message)
     let model = Model(history: model.history, lesson: model.lesson)
-    var twin = MirroredTerminal(terminal: terminal, model: model, size: size)
-    try twin.resize(columns: size.columns, rows: size.rows)
+    var mirror = MirroredTerminal(terminal: terminal, model: model, size: size)
+    try mirror.resize(columns: size.columns, rows: size.rows)
     // The next key press clears the status message.
-    try twin.press(.escape, "Escape")
-    try await twin.waitUntilScreenMatches()
-    return twin
+    try mirror.press(.escape, "Escape")
+    try await mirror.waitUntilScreenMatches()
+    return mirror
   }
 }

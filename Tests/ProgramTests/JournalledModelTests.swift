@@ -12,22 +12,22 @@ import TmuxSupport
 @Suite struct `The journal under random input` {
   @Test(arguments: UInt64(1)...12)
   func `replaying the journal reproduces the history, even after a resume`(seed: UInt64) throws {
-    var sitting = try JournalledModel(seed: seed)
+    var session = try JournalledModel(seed: seed)
     for round in 1...160 {
-      sitting.act()
+      session.act()
       // Record after most inputs, but sometimes after several at once, as happens when a key is
       // held down.
-      if round % 5 != 3 { sitting.record() }
+      if round % 5 != 3 { session.record() }
       guard round % 40 == 0 else { continue }
-      sitting.record()
+      session.record()
       do {
-        try sitting.checkThatItCanBeResumed()
+        try session.checkResumable()
       } catch {
-        Issue.record("seed \(seed), round \(round): \(error)\n\(sitting.journal)")
+        Issue.record("seed \(seed), round \(round): \(error)\n\(session.journal)")
         return
       }
     }
-    #expect(sitting.mostBranches > 1, "seed \(seed)")
+    #expect(session.maxBranchCount > 1, "seed \(seed)")
   }
 }
 
@@ -35,36 +35,37 @@ import TmuxSupport
 private struct JournalledModel {
   private(set) var model: Model
   private(set) var journal: String
-  private var chance: SplitMix64
-  private var page: Scenario
+  private var random: SplitMix64
+  private var scenario: Scenario
   private var writer = SessionWriter()
-  private var saved: [String] = []
-  private let limit: Int
+  private var savedSessions: [String] = []
+  private let stepLimit: Int
   /// The largest number of branches that the history has had.
-  private(set) var mostBranches = 1
+  private(set) var maxBranchCount = 1
 
   init(seed: UInt64) throws {
-    chance = SplitMix64(seed)
-    limit = seed % 4 == 0 ? 60 : 5_000
+    random = SplitMix64(seed)
+    stepLimit = seed % 4 == 0 ? 60 : 5_000
     let demos = ["2-primary-crash.pbft", "5-what-if.pbft", nil]
     if let demo = demos[Int(seed % 3)] {
-      page = try Scenario(parsing: try text(of: demo))
-      page.configuration.scheme = .ideal
-      model = Model(history: History(page.configuration, limit: limit), lesson: Lesson(page))
+      scenario = try Scenario(parsing: try text(of: demo))
+      scenario.configuration.scheme = .ideal
+      model = Model(
+        history: History(scenario.configuration, limit: stepLimit), lesson: Lesson(scenario))
     } else {
-      page = Scenario(configuration: Configuration(clientCount: 3, scheme: .ideal), lines: [])
-      model = Model(history: History(page.configuration, limit: limit))
+      scenario = Scenario(configuration: Configuration(clientCount: 3, scheme: .ideal), lines: [])
+      model = Model(history: History(scenario.configuration, limit: stepLimit))
     }
-    journal = writer.beginning(page, program: "0.1")
+    journal = writer.beginning(scenario, program: "0.1")
     _ = model.update(.resize(Size(columns: 100, rows: 30)))
     // Create two branches before the random input starts.
     for line in ["request alice append x 1", "step 12", "back 3", "crash R1"] { enter(line) }
-    mostBranches = model.history.branches.count
+    maxBranchCount = model.history.branches.count
   }
 
   // MARK: Random input
 
-  private mutating func below(_ bound: Int) -> Int { Int.random(in: 0..<bound, using: &chance) }
+  private mutating func below(_ bound: Int) -> Int { Int.random(in: 0..<bound, using: &random) }
   private mutating func pick<Value>(_ values: [Value]) -> Value { values[below(values.count)] }
 
   mutating func act() {
@@ -79,14 +80,14 @@ private struct JournalledModel {
     case 5:
       for _ in 0..<below(30) { _ = model.update(.tick) }
     case 6:
-      let place = Position(x: below(100), y: below(30))
-      _ = model.update(.mouse(Mouse(.left, at: place)))
-      _ = model.update(.mouse(Mouse(.left, .release, at: place)))
-    case 7: enter(line())
+      let position = Position(x: below(100), y: below(30))
+      _ = model.update(.mouse(Mouse(.left, at: position)))
+      _ = model.update(.mouse(Mouse(.left, .release, at: position)))
+    case 7: enter(randomCommandLine())
     case 8: enterSuggested()
     default: saveOrLoad()
     }
-    mostBranches = max(mostBranches, model.history.branches.count)
+    maxBranchCount = max(maxBranchCount, model.history.branches.count)
   }
 
   private mutating func press(_ key: Key) { _ = model.update(.key(key)) }
@@ -120,7 +121,7 @@ private struct JournalledModel {
     press(.escape)
   }
 
-  private mutating func line() -> String {
+  private mutating func randomCommandLine() -> String {
     let branch = pick(model.history.branches)
     let name = pick(["a", "B", "b", "main", "Main", "crash-R1", "step", "x-1", "aside-1"])
     let note = pick([
@@ -141,10 +142,11 @@ private struct JournalledModel {
 
   /// Saves the current session, or replaces it with a session that was saved earlier.
   private mutating func saveOrLoad() {
-    guard below(3) == 0, let text = saved.randomElement(using: &chance),
-      let loaded = try? SessionReader.read(text, limit: limit)
+    guard below(3) == 0, let text = savedSessions.randomElement(using: &random),
+      let loaded = try? SessionReader.read(text, limit: stepLimit)
     else {
-      saved.append(SessionWriter.file(page, model.history, reached: reached, program: "0.1"))
+      savedSessions.append(
+        SessionWriter.file(scenario, model.history, reached: reachedStops, program: "0.1"))
       return
     }
     // Bring the current journal up to date before it is replaced.
@@ -155,59 +157,69 @@ private struct JournalledModel {
   private mutating func open(_ loaded: SessionReader.Loaded, journal text: String) {
     let lesson =
       loaded.scenario.lines.isEmpty
-      ? nil : Lesson(loaded.scenario, reached: loaded.reached.map(\.moment))
+      ? nil : Lesson(loaded.scenario, reachedStops: loaded.reachedStops.map(\.moment))
     model.open(loaded.history, lesson)
     guard let session = loaded.scenario.session else { preconditionFailure("no session was saved") }
-    writer = SessionWriter(continuing: session, model.history, reached: reached, program: "0.1")
+    writer = SessionWriter(
+      continuing: session, model.history, reached: reachedStops, program: "0.1")
     journal = text
   }
 
   // MARK: Journalling
 
-  private var reached: [ReachedStop] {
+  private var reachedStops: [ReachedStop] {
     (model.lesson?.reachedMoments ?? []).enumerated().map { ReachedStop($0.offset + 1, $0.element) }
   }
 
   mutating func record() {
-    journal += writer.lines(model.history, reached: reached).map { $0 + "\n" }.joined()
+    journal += writer.lines(model.history, reached: reachedStops).map { $0 + "\n" }.joined()
   }
 
-  mutating func checkThatItCanBeResumed() throws {
-    let whole = SessionWriter.file(page, model.history, reached: reached, program: "0.1")
-    for text in [journal, whole] {
-      let loaded = try SessionReader.read(text, limit: limit)
+  mutating func checkResumable() throws {
+    let savedFile = SessionWriter.file(
+      scenario, model.history, reached: reachedStops, program: "0.1")
+    for text in [journal, savedFile] {
+      let loaded = try SessionReader.read(text, limit: stepLimit)
       let difference = Self.difference(model.history, loaded.history)
       if let difference { throw Disagreement(description: difference) }
-      if loaded.reached != reached { throw Disagreement(description: "other stops") }
+      if loaded.reachedStops != reachedStops { throw Disagreement(description: "other stops") }
       #expect(
-        SessionWriter.file(page, loaded.history, reached: reached, program: "0.1") == whole)
+        SessionWriter.file(scenario, loaded.history, reached: reachedStops, program: "0.1")
+          == savedFile)
     }
-    if below(2) == 0 { open(try SessionReader.read(journal, limit: limit), journal: journal) }
+    if below(2) == 0 { open(try SessionReader.read(journal, limit: stepLimit), journal: journal) }
   }
 
   private struct Disagreement: Error, CustomStringConvertible { let description: String }
 
   /// Describes the first difference between two histories, or returns nil if they match.
-  private static func difference(_ one: History, _ other: History) -> String? {
-    guard one.branches.map(\.name) == other.branches.map(\.name) else {
-      return "branches \(other.branches.map(\.name)), not \(one.branches.map(\.name))"
+  private static func difference(_ expected: History, _ actual: History) -> String? {
+    guard expected.branches.map(\.name) == actual.branches.map(\.name) else {
+      return "branches \(actual.branches.map(\.name)), not \(expected.branches.map(\.name))"
     }
-    for (index, (branch, its)) in zip(one.branches, other.branches).enumerated() {
+    for (index, (branch, actualBranch)) in zip(expected.branches, actual.branches).enumerated() {
       let end = Moment(branch: index, step: branch.end)
-      guard branch.parent == its.parent, branch.fork == its.fork, branch.end == its.end,
-        branch.marks == its.marks, one.world(at: end) == other.world(at: end)
+      guard branch.parent == actualBranch.parent, branch.fork == actualBranch.fork,
+        branch.end == actualBranch.end,
+        branch.marks == actualBranch.marks, expected.world(at: end) == actual.world(at: end)
       else { return "\(branch.name) is another" }
-      let texts = (branch.notes.map(\.text.utf8.count), its.notes.map(\.text.utf8.count))
-      if branch.notes != its.notes || texts.0 != texts.1 { return "\(branch.name) has other notes" }
+      let noteLengths = (
+        branch.notes.map(\.text.utf8.count), actualBranch.notes.map(\.text.utf8.count)
+      )
+      if branch.notes != actualBranch.notes || noteLengths.0 != noteLengths.1 {
+        return "\(branch.name) has other notes"
+      }
     }
-    if one.breakpoints != other.breakpoints { return "other breakpoints" }
-    guard one.branch == other.branch, one.step == other.step, one.world == other.world else {
+    if expected.breakpoints != actual.breakpoints { return "other breakpoints" }
+    guard expected.branch == actual.branch, expected.step == actual.step,
+      expected.world == actual.world
+    else {
       return "another moment"
     }
-    return one.stepCount == other.stepCount ? nil : "another count of steps"
+    return expected.stepCount == actual.stepCount ? nil : "another count of steps"
   }
 }
 
 private func text(of demo: String) throws -> String {
-  try String(contentsOfFile: checkedOut("demos/\(demo)"), encoding: .utf8)
+  try String(contentsOfFile: repositoryPath("demos/\(demo)"), encoding: .utf8)
 }

@@ -6,10 +6,12 @@ import TmuxSupport
 
 extension RealProgram {
   @Suite struct `Launching the program` {
-    @Test func `launching without arguments shows four replicas and what they are waiting for`() async throws {
-      let twin = try await MirroredTerminal.started()
+    @Test func `launching without arguments shows four replicas and what they are waiting for`()
+      async throws
+    {
+      let mirror = try await MirroredTerminal.started()
 
-      let screen = try twin.terminal.screen()
+      let screen = try mirror.terminal.screen()
 
       for words in [
         "R0 ★ primary", "R1 backup", "R2 backup", "R3 backup", "y why", "Waiting for", "q quit",
@@ -23,30 +25,32 @@ extension RealProgram {
       ("TERM=screen-256color", "38;5;"),
     ])
     func `each terminal type shows the same text in the colours that it supports`(
-      environment: String, sequence: String
+      environment: String, escapeSequence: String
     ) async throws {
-      var twin = try await MirroredTerminal.started(environment: environment)
-      try twin.type("llll")
-      try await twin.waitUntilScreenMatches()
+      var mirror = try await MirroredTerminal.started(environment: environment)
+      try mirror.type("llll")
+      try await mirror.waitUntilScreenMatches()
 
-      let screen = try twin.terminal.colouredScreen()
+      let screen = try mirror.terminal.colouredScreen()
 
-      #expect(screen.contains(sequence))
-      if sequence == "[1m" { #expect(!screen.contains("[38;5;") && !screen.contains("[33m")) }
+      #expect(screen.contains(escapeSequence))
+      if escapeSequence == "[1m" { #expect(!screen.contains("[38;5;") && !screen.contains("[33m")) }
     }
 
     @Test(arguments: ["LC_ALL=C", "LANG=POSIX", "TERM=linux"])
-    func `a terminal without line-drawing characters gets plain ASCII`(environment: String) async throws {
-      var twin = try await MirroredTerminal.started(environment: environment, glyphs: .ascii)
-      try twin.type("llll")
+    func `a terminal without line-drawing characters gets plain ASCII`(environment: String)
+      async throws
+    {
+      var mirror = try await MirroredTerminal.started(environment: environment, glyphs: .ascii)
+      try mirror.type("llll")
 
-      let screen = try await twin.waitUntilScreenMatches()
+      let screen = try await mirror.waitUntilScreenMatches()
 
       #expect(screen.unicodeScalars.allSatisfy { $0.isASCII })
     }
 
     @Test(arguments: [
-      ("-u TERM", ConsoleError.noName), ("TERM=", .noName), ("TERM=dumb", .dumb("dumb")),
+      ("-u TERM", ConsoleError.termNotSet), ("TERM=", .termNotSet), ("TERM=dumb", .dumb("dumb")),
       ("TERM=nonsense", .unknownName("nonsense")),
     ])
     func `an unusable TERM gives a one-line error with a suggestion`(
@@ -56,16 +60,18 @@ extension RealProgram {
       try await terminal.shows("$")
       let modes = try terminal.modes()
 
-      try terminal.runProgram(before: "env \(environment)")
+      try terminal.runProgram(prefix: "env \(environment)")
 
       let line = "pbftscope: " + error.description.split(separator: "\n").joined(separator: "; ")
       #expect(line.contains("try: TERM="))
       try await terminal.shows(line + "; or `pbftscope --plain`\n$")
-      try await terminal.leftWith(2)
+      try await terminal.expectExit(status: 2)
       #expect(try terminal.modes() == modes)
     }
 
-    @Test func `the demos command groups demos by topic in a terminal, with "Start here" first`() async throws {
+    @Test func `the demos command groups demos by topic in a terminal, with "Start here" first`()
+      async throws
+    {
       let terminal = try Tmux(columns: 120, rows: 250)
       try terminal.runProgram("demos")
 
@@ -102,21 +108,21 @@ extension RealProgram {
   }
 
   @Suite struct `Exiting the program` {
-    enum Way: CaseIterable { case q, interrupt, terminated, hungUp }
+    enum ExitMethod: CaseIterable { case quitKey, interrupt, terminated, hungUp }
 
-    @Test(arguments: Way.allCases)
-    func `every way of exiting restores the terminal's modes`(way: Way) async throws {
+    @Test(arguments: ExitMethod.allCases)
+    func `every way of exiting restores the terminal's modes`(method: ExitMethod) async throws {
       let terminal = try Tmux()
       try await terminal.shows("$")
-      let (modes, line) = (try terminal.modes(), try terminal.lineModes())
+      let (modes, lineModes) = (try terminal.modes(), try terminal.lineModes())
       try terminal.runProgram()
       try await terminal.shows("q quit")
       #expect(try terminal.modes().hasPrefix("alternate 1 cursor 0 mouse 1"))
       let process = try #require(try terminal.processID(of: "pbftscope"))
 
       let status: Int
-      switch way {
-      case .q:
+      switch method {
+      case .quitKey:
         try terminal.press("q")
         status = 0
       case .interrupt:
@@ -130,9 +136,9 @@ extension RealProgram {
         status = 129
       }
 
-      try await terminal.leftWith(status)
+      try await terminal.expectExit(status: status)
       try await terminal.eventually("its modes are as before", terminal.modes) { $0 == modes }
-      try await terminal.eventually("its line is as before", terminal.lineModes) { $0 == line }
+      try await terminal.eventually("its line is as before", terminal.lineModes) { $0 == lineModes }
     }
   }
 }

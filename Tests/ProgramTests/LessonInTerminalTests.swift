@@ -29,13 +29,15 @@ extension RealProgram {
           try await tmux.shows(" \(stop)/\(stops) ")
         }
         try tmux.press("q")
-        try await tmux.leftWith(0)
+        try await tmux.expectExit(status: 0)
       }
     }
 
-    @Test func `a lesson accepts an answer, lets the user solve a task, and then continues`() async throws {
+    @Test func `a lesson accepts an answer, lets the user solve a task, and then continues`()
+      async throws
+    {
       let tmux = try Tmux()
-      let page = """
+      let scenario = """
         world n=4 seed=1
         request alice "append x a"
         ask "Who leads view 1?"
@@ -51,7 +53,7 @@ extension RealProgram {
       let path = tmux.stateHome + "/asking.pbft"
       try FileManager.default.createDirectory(
         atPath: tmux.stateHome, withIntermediateDirectories: true)
-      try (page + "\n").write(toFile: path, atomically: true, encoding: .utf8)
+      try (scenario + "\n").write(toFile: path, atomically: true, encoding: .utf8)
       try tmux.runProgram("'\(path)'")
       try await tmux.shows("Press space to begin")
       try tmux.press("Space")

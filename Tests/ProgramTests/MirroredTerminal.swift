@@ -23,14 +23,14 @@ struct MirroredTerminal {
     glyphs: Glyphs = .unicode
   ) async throws -> MirroredTerminal {
     let terminal = try Tmux(columns: columns, rows: rows, environment: environment)
-    let path = demo.map { checkedOut($0.contains("/") ? $0 : "demos/\($0)") }
+    let path = demo.map { repositoryPath($0.contains("/") ? $0 : "demos/\($0)") }
     try terminal.runProgram("--no-motion " + (path.map { "'\($0)'" } ?? ""))
     let size = Size(columns: columns, rows: rows)
-    var twin = MirroredTerminal(terminal: terminal, model: try model(path, glyphs), size: size)
-    twin.model.preferences.hasMotion = false
-    _ = twin.model.update(.resize(size))
-    try await twin.waitUntilScreenMatches()
-    return twin
+    var mirror = MirroredTerminal(terminal: terminal, model: try model(path, glyphs), size: size)
+    mirror.model.preferences.hasMotion = false
+    _ = mirror.model.update(.resize(size))
+    try await mirror.waitUntilScreenMatches()
+    return mirror
   }
 
   private static func model(_ path: String?, _ glyphs: Glyphs) throws -> Model {
@@ -38,10 +38,10 @@ struct MirroredTerminal {
       let scenario = try Scenario(parsing: String(contentsOfFile: path, encoding: .utf8))
       var model = Model(
         history: History(scenario.configuration), lesson: Lesson(scenario), glyphs: glyphs)
-      let folder = checkedOut("demos")
-      let own = URL(fileURLWithPath: path).deletingLastPathComponent().path
+      let folder = repositoryPath("demos")
+      let scenarioFolder = URL(fileURLWithPath: path).deletingLastPathComponent().path
       model.library.demos =
-        try (own == folder ? [] : demos(in: own, .lesson))
+        try (scenarioFolder == folder ? [] : demos(in: scenarioFolder, .lesson))
         + DemoFile.Kind.allCases.flatMap { try demos(in: "\(folder)/\($0.folder)", $0) }
       model.openFile = path
       model.library.isAutosaved = true
@@ -64,20 +64,20 @@ struct MirroredTerminal {
         let scenario = try Scenario(parsing: String(contentsOfFile: path, encoding: .utf8))
         return DemoFile(
           name: String(name.dropLast(5)), path: path, title: scenario.title ?? "",
-          stops: scenario.stopCount, kind: kind, topics: scenario.about.topics)
+          stops: scenario.stopCount, kind: kind, topics: scenario.metadata.topics)
       }
   }
 
   /// The text that the model draws, which the terminal should show.
-  var picture: String { withoutBlanks(draw(model, size).portable.text) }
+  var expectedScreen: String { trimmingTrailingSpace(draw(model, size).portable.text) }
 
   /// Waits until the terminal shows `expectedScreen`.
   @discardableResult
   func waitUntilScreenMatches() async throws -> String {
-    let picture = picture
+    let expectedScreen = expectedScreen
     return try await terminal.eventually(
-      "the screen shows\n\(picture)\n", { withoutBlanks(try terminal.screen()) }
-    ) { $0 == picture }
+      "the screen shows\n\(expectedScreen)\n", { trimmingTrailingSpace(try terminal.screen()) }
+    ) { $0 == expectedScreen }
   }
 
   // MARK: Input sent to both the terminal and the model
@@ -107,7 +107,7 @@ struct MirroredTerminal {
   }
 
   /// Presses the left button, moves it while it is held, or releases it.
-  mutating func point(_ action: Mouse.Action, _ x: Int, _ y: Int) throws {
+  mutating func sendLeftButton(_ action: Mouse.Action, _ x: Int, _ y: Int) throws {
     let report = "\(action == .drag ? 32 : 0);\(x + 1);\(y + 1)"
     try terminal.send("\u{1B}[<\(report)" + (action == .release ? "m" : "M"))
     _ = model.update(.mouse(Mouse(.left, action, at: Position(x: x, y: y))))
@@ -121,7 +121,7 @@ struct MirroredTerminal {
 }
 
 /// Removes the trailing spaces of each row, and any empty rows at the end.
-private func withoutBlanks(_ text: String) -> String {
+private func trimmingTrailingSpace(_ text: String) -> String {
   var rows = text.split(separator: "\n", omittingEmptySubsequences: false).map { row in
     var row = row
     while row.last == " " { row.removeLast() }

@@ -4,18 +4,19 @@ import TmuxSupport
 /// A system without a terminfo database, such as a small container.
 ///
 /// Hiding the database requires root.
-private enum BareSystem {
-  static let canBeMade = (try? Tmux.shell("unshare -m mount -t tmpfs none /mnt")) != nil
+private enum SystemWithoutTerminfo {
+  static let isAvailable = (try? Tmux.shell("unshare -m mount -t tmpfs none /mnt")) != nil
 
   /// A shell prefix that runs a command with the terminfo database hidden.
-  static let start = """
+  static let commandPrefix = """
     unshare -m sh -c 'for d in /etc/terminfo /lib/terminfo /usr/share/terminfo; do \
     [ ! -d $d ] || mount -t tmpfs none $d; done; exec "$@"' sh
     """
 }
 
 extension RealProgram {
-  @Suite(.enabled(if: BareSystem.canBeMade)) struct `Running without a terminfo database` {
+  @Suite(.enabled(if: SystemWithoutTerminfo.isAvailable))
+  struct `Running without a terminfo database` {
     @Test(arguments: [
       "xterm", "xterm-256color", "screen", "screen-256color", "tmux-256color", "linux", "vt100",
       "xterm-kitty", "alacritty", "foot", "xterm-ghostty",
@@ -23,22 +24,24 @@ extension RealProgram {
     func `common terminal types work without a terminfo database`(name: String) async throws {
       let terminal = try Tmux()
       try await terminal.shows("$")
-      try terminal.runProgram(before: "env TERM=\(name) \(BareSystem.start)")
+      try terminal.runProgram(prefix: "env TERM=\(name) \(SystemWithoutTerminfo.commandPrefix)")
       let screen = try await terminal.shows("q quit")
       #expect(screen.contains(" 4 replicas  view 0  primary R0 "))
       #expect(screen.contains("R0"))
       try terminal.type("q")
-      try await terminal.leftWith(0)
+      try await terminal.expectExit(status: 0)
     }
 
     @Test func `the program reports a substituted or missing terminal description`() async throws {
       let terminal = try Tmux(columns: 140)
       try await terminal.shows("$")
-      try terminal.runProgram("doctor", before: "env TERM=xterm-kitty \(BareSystem.start)")
+      try terminal.runProgram(
+        "doctor", prefix: "env TERM=xterm-kitty \(SystemWithoutTerminfo.commandPrefix)")
       try await terminal.shows(
         "TERM=xterm-kitty, treated as xterm-256color; using a built-in description because the system has none"
       )
-      try terminal.runProgram("", before: "env TERM=nonsense \(BareSystem.start)")
+      try terminal.runProgram(
+        "", prefix: "env TERM=nonsense \(SystemWithoutTerminfo.commandPrefix)")
       try await terminal.shows("this system has no description of TERM=nonsense")
     }
   }

@@ -18,7 +18,7 @@ extension RealProgram {
       if environment.isEmpty {
         try terminal.runProgram("--theme mono")
       } else {
-        try terminal.runProgram(before: environment)
+        try terminal.runProgram(prefix: environment)
       }
       try await terminal.shows("q quit")
       for keys in ["llll", "Lt", "Q", "V", "R", "T", "C", "b"] { try terminal.type(keys) }
@@ -28,7 +28,7 @@ extension RealProgram {
         !$0.contains("Faults for R0")
       }
       try terminal.type("q")
-      try await terminal.leftWith(0)
+      try await terminal.expectExit(status: 0)
 
       let bytes = try String(decoding: Data(contentsOf: recording), as: UTF8.self)
       #expect(bytes.contains("\u{1B}[1m") || bytes.contains(";1m"))

@@ -16,7 +16,7 @@ extension RealProgram {
       try await terminal.shows("step 4 main>")
       #expect(try terminal.screen().contains("step 2, 0.07 s: R0 receives REQUEST"))
       try terminal.run("quit")
-      try await terminal.leftWith(0)
+      try await terminal.expectExit(status: 0)
     }
 
     @Test func `plain mode exits on Ctrl-C and at the end of input`() async throws {
@@ -24,11 +24,11 @@ extension RealProgram {
       try terminal.runProgram("--plain")
       try await terminal.shows("step 1 main>")
       try terminal.press("C-c")
-      try await terminal.leftWith(130)
+      try await terminal.expectExit(status: 130)
       try terminal.runProgram("--plain")
       try await terminal.shows("step 1 main>")
       try terminal.press("C-d")
-      try await terminal.leftWith(0)
+      try await terminal.expectExit(status: 0)
     }
 
     @Test func `pressing Ctrl-C stops a long run without leaving plain mode`() async throws {
@@ -53,7 +53,7 @@ extension RealProgram {
       try terminal.run("step")
       try await terminal.shows("step \(step + 1) main>")
       try terminal.press("C-c")
-      try await terminal.leftWith(130)
+      try await terminal.expectExit(status: 130)
     }
 
     private static func blockedSignals(_ process: pid_t) throws -> UInt64 {
@@ -67,7 +67,7 @@ extension RealProgram {
       try terminal.runProgram("--plain")
       try await terminal.shows("step 1 main>")
       try terminal.run("quit")
-      try await terminal.leftWith(0)
+      try await terminal.expectExit(status: 0)
     }
   }
 
@@ -91,7 +91,7 @@ extension RealProgram {
       try terminal.type("Ls")
       try await terminal.shows("saved: pbftscope-main-3-ladder-2.svg")
       try terminal.press("q")
-      try await terminal.leftWith(0)
+      try await terminal.expectExit(status: 0)
 
       var history = History(Configuration())
       try history.perform(.request(ClientID(0), .append(key: "x", value: "a")))

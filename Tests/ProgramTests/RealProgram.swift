@@ -12,7 +12,7 @@ extension Tmux {
   ///
   /// The first-run tour is suppressed unless `isFirstRun` is true.
   func runProgram(
-    _ arguments: String = "", before: String = "", isFirstRun: Bool = false
+    _ arguments: String = "", prefix: String = "", isFirstRun: Bool = false
   ) throws {
     if !isFirstRun {
       let folder = stateHome + "/pbftscope"
@@ -21,9 +21,11 @@ extension Tmux {
         attributes: [.posixPermissions: 0o700])
       try Data().write(to: URL(fileURLWithPath: folder + "/toured"))
     }
-    try run("clear; \(before) '\(builtProgram("pbftscope"))' \(arguments)")
+    try run("clear; \(prefix) '\(builtProgram("pbftscope"))' \(arguments)")
   }
 
   /// Waits until the program has exited, and checks its exit status.
-  func leftWith(_ status: Int) async throws { try await left("pbftscope", with: status) }
+  func expectExit(status: Int) async throws {
+    try await expectExit(of: "pbftscope", status: status)
+  }
 }

@@ -9,26 +9,30 @@ extension RealProgram {
       ("two-changes", "e0 +R4 after seq 4", 5), ("primary-leaves", "e0 +R4 -R0", 4),
       ("all-replaced", "e0 4►4 replicas", 4),
     ])
-    func `the header follows the epoch when stepping back and forth across a reconfiguration`(story: String, before: String, after: Int) async throws {
+    func `the header follows the epoch when stepping back and forth across a reconfiguration`(
+      scenario: String, headerBefore: String, replicaCountAfter: Int
+    ) async throws {
       // The header abbreviates the epoch and the cluster size when space is short.
-      let epochOne = try Regex("^ (e1|epoch 1,) (n=\(after)|\(after) replicas) ")
-      var twin = try await MirroredTerminal.started(
-        demo: "Tests/IntegrationTests/ScenarioFiles/members-\(story).pbft", columns: 80, rows: 24)
-      try twin.press(.character(" "), "Space")
-      try await twin.waitUntilScreenMatches()
-      try twin.type(":back view")
-      try twin.press(.enter, "Enter")
-      #expect(try await twin.waitUntilScreenMatches().contains(epochOne))
+      let epochOne = try Regex(
+        "^ (e1|epoch 1,) (n=\(replicaCountAfter)|\(replicaCountAfter) replicas) ")
+      var mirror = try await MirroredTerminal.started(
+        demo: "Tests/IntegrationTests/ScenarioFiles/members-\(scenario).pbft", columns: 80, rows: 24
+      )
+      try mirror.press(.character(" "), "Space")
+      try await mirror.waitUntilScreenMatches()
+      try mirror.type(":back view")
+      try mirror.press(.enter, "Enter")
+      #expect(try await mirror.waitUntilScreenMatches().contains(epochOne))
       for _ in 0..<12 {
-        try twin.press(.left, "Left")
-        try await twin.waitUntilScreenMatches()
+        try mirror.press(.left, "Left")
+        try await mirror.waitUntilScreenMatches()
       }
-      #expect(try await twin.waitUntilScreenMatches().contains(before))
+      #expect(try await mirror.waitUntilScreenMatches().contains(headerBefore))
       for _ in 0..<24 {
-        try twin.press(.right, "Right")
-        try await twin.waitUntilScreenMatches()
+        try mirror.press(.right, "Right")
+        try await mirror.waitUntilScreenMatches()
       }
-      #expect(try await twin.waitUntilScreenMatches().contains(epochOne))
+      #expect(try await mirror.waitUntilScreenMatches().contains(epochOne))
     }
   }
 }

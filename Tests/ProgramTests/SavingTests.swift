@@ -9,64 +9,65 @@ import TmuxSupport
 extension RealProgram {
   @Suite struct `Saving and loading` {
     @Test func `a run is exported from the prompt`() async throws {
-      var twin = try await MirroredTerminal.started(
+      var mirror = try await MirroredTerminal.started(
         demo: "2-primary-crash.pbft", columns: 100, rows: 30)
-      try twin.press(.character(" "), "Space")
-      let path = try twin.scratchFile("figure.svg")
-      try await twin.enter("export \"\(path)\" --seq 1", shows: "exported: ")
+      try mirror.press(.character(" "), "Space")
+      let path = try mirror.scratchFile("figure.svg")
+      try await mirror.enter("export \"\(path)\" --seq 1", shows: "exported: ")
       #expect(try String(contentsOfFile: path, encoding: .utf8).contains("Seq 1 in view 0"))
     }
 
-    @Test func `a saved session reopens at the step where it was saved`() async throws
-    {
-      var twin = try await MirroredTerminal.started(
+    @Test func `a saved session reopens at the step where it was saved`() async throws {
+      var mirror = try await MirroredTerminal.started(
         demo: "2-primary-crash.pbft", columns: 100, rows: 30)
-      try twin.press(.character(" "), "Space")
-      try twin.press(.character(" "), "Space")
-      for _ in 0..<5 { try twin.press(.left, "Left") }
-      try twin.type("C2c")
-      try twin.press(.right, "Right")
-      try await twin.waitUntilScreenMatches()
-      let path = try twin.scratchFile("session.pbft")
+      try mirror.press(.character(" "), "Space")
+      try mirror.press(.character(" "), "Space")
+      for _ in 0..<5 { try mirror.press(.left, "Left") }
+      try mirror.type("C2c")
+      try mirror.press(.right, "Right")
+      try await mirror.waitUntilScreenMatches()
+      let path = try mirror.scratchFile("session.pbft")
 
-      try await twin.enter("save \"\(path)\"", shows: "saved: ")
-      let saved = twin.model
-      try twin.press(.right, "Right")
-      try await twin.waitUntilScreenMatches()
-      try twin.terminal.press("q")
-      try await twin.terminal.leftWith(0)
+      try await mirror.enter("save \"\(path)\"", shows: "saved: ")
+      let saved = mirror.model
+      try mirror.press(.right, "Right")
+      try await mirror.waitUntilScreenMatches()
+      try mirror.terminal.press("q")
+      try await mirror.terminal.expectExit(status: 0)
 
-      let opened = try await saved.shown(by: twin, "'\(path)'", saying: "q quit")
+      let opened = try await saved.expectOpened(in: mirror, "'\(path)'", message: "q quit")
       #expect(opened.model.history.step == saved.history.step)
       #expect(opened.model.history.branches.count == 2)
       let loaded = try SessionReader.read(String(contentsOfFile: path, encoding: .utf8))
       #expect(loaded.history.world == saved.history.world)
-      #expect(loaded.reached.count == 2)
+      #expect(loaded.reachedStops.count == 2)
       // The lesson continues from the last stop reached before saving.
-      var further = opened
-      try further.press(.character(" "), "Space")
-      try await further.waitUntilScreenMatches()
+      var continued = opened
+      try continued.press(.character(" "), "Space")
+      try await continued.waitUntilScreenMatches()
     }
 
-    @Test func `loading a session from the command palette replaces the current session`() async throws {
-      var twin = try await MirroredTerminal.started()
-      for _ in 0..<5 { try twin.press(.right, "Right") }
-      let path = try twin.scratchFile("session.pbft")
-      try await twin.enter("save \"\(path)\"", shows: "saved: ")
-      let saved = twin.model
-      for _ in 0..<5 { try twin.press(.right, "Right") }
-      try await twin.waitUntilScreenMatches()
+    @Test func `loading a session from the command palette replaces the current session`()
+      async throws
+    {
+      var mirror = try await MirroredTerminal.started()
+      for _ in 0..<5 { try mirror.press(.right, "Right") }
+      let path = try mirror.scratchFile("session.pbft")
+      try await mirror.enter("save \"\(path)\"", shows: "saved: ")
+      let saved = mirror.model
+      for _ in 0..<5 { try mirror.press(.right, "Right") }
+      try await mirror.waitUntilScreenMatches()
 
-      try twin.type(":load \"\(path)\"")
-      try twin.terminal.press("Enter")
-      try await twin.terminal.shows("loaded: ")
-      let loaded = try await saved.shown(by: twin)
+      try mirror.type(":load \"\(path)\"")
+      try mirror.terminal.press("Enter")
+      try await mirror.terminal.shows("loaded: ")
+      let loaded = try await saved.expectOpened(in: mirror)
 
-      var further = loaded
-      try further.press(.right, "Right")
-      try await further.waitUntilScreenMatches()
+      var continued = loaded
+      try continued.press(.right, "Right")
+      try await continued.waitUntilScreenMatches()
       // The replaced session remains complete in its own journal.
-      let steps = try further.journals().map { path in
+      let steps = try continued.journals().map { path in
         try SessionReader.read(String(contentsOfFile: path, encoding: .utf8)).history.step
       }
       #expect(steps.sorted() == [7, 11])
@@ -74,35 +75,35 @@ extension RealProgram {
       // A title added by hand survives saving, even though the file has no scenario lines.
       let titled = "title \"By hand\"\n" + (try String(contentsOfFile: path, encoding: .utf8))
       try titled.write(toFile: path, atomically: false, encoding: .utf8)
-      try twin.type(":load \"\(path)\"")
-      try twin.terminal.press("Enter")
-      try await twin.terminal.shows("the file was edited or damaged in lines 1 to 4")
-      try twin.type(":save \"\(path)\"")
-      try twin.terminal.press("Enter")
-      try await twin.terminal.shows("saved: ")
+      try mirror.type(":load \"\(path)\"")
+      try mirror.terminal.press("Enter")
+      try await mirror.terminal.shows("the file was edited or damaged in lines 1 to 4")
+      try mirror.type(":save \"\(path)\"")
+      try mirror.terminal.press("Enter")
+      try await mirror.terminal.shows("saved: ")
       let checksum = #/checksum ~\w+/#
       #expect(
         try String(contentsOfFile: path, encoding: .utf8).replacing(checksum, with: "")
           == titled.replacing(checksum, with: ""))
       #expect(try MirroredTerminal.session(path).report.lines == [])
 
-      try twin.type(":load \"\(path)\" to line 5")
-      try twin.terminal.press("Enter")
-      try await twin.terminal.shows("loaded: ")
+      try mirror.type(":load \"\(path)\" to line 5")
+      try mirror.terminal.press("Enter")
+      try await mirror.terminal.shows("loaded: ")
     }
 
     @Test func `loading an invalid file gives an error and changes nothing`() async throws {
-      var twin = try await MirroredTerminal.started(columns: 160, rows: 30)
-      try twin.press(.right, "Right")
-      let bad = try twin.scratchFile("bad.pbft")
+      var mirror = try await MirroredTerminal.started(columns: 160, rows: 30)
+      try mirror.press(.right, "Right")
+      let bad = try mirror.scratchFile("bad.pbft")
       let text = "world seed=1\nsession 1 \"0.1\"\nrequest alice get x\nrestart R0\n"
       try text.write(toFile: bad, atomically: false, encoding: .utf8)
-      for (path, words) in [
+      for (path, message) in [
         (bad, "line 4, step 1: `restart R0`: R0 is running"), ("/nowhere", "there is no such file"),
         ("/tmp", "this is a folder"), ("/dev/zero", "this is not a regular file"),
       ] {
-        try await twin.enter("load \"\(path)\"", shows: words)
-        #expect(twin.model.history.step == 2)
+        try await mirror.enter("load \"\(path)\"", shows: message)
+        #expect(mirror.model.history.step == 2)
       }
       #expect(try String(contentsOfFile: bad, encoding: .utf8) == text)
     }
@@ -110,92 +111,98 @@ extension RealProgram {
     @Test func `the offer to load the valid part of a file is shown in full on a small screen`()
       async throws
     {
-      var twin = try await MirroredTerminal.started()
-      let bad = try twin.scratchFile("bad.pbft")
+      var mirror = try await MirroredTerminal.started()
+      let bad = try mirror.scratchFile("bad.pbft")
       let text = "world seed=1\nsession 1 \"0.1\"\nrequest alice get x\nrestart R0\n"
       try text.write(toFile: bad, atomically: false, encoding: .utf8)
       let offer = "load \"\(bad)\" to line 4"
-      try twin.type(":load \"\(bad)\"")
-      try twin.terminal.press("Enter")
+      try mirror.type(":load \"\(bad)\"")
+      try mirror.terminal.press("Enter")
       // The offer wraps over several rows of the command palette, so compare without spaces.
-      let words = "can be loaded (3 lines, up to step 1): \(offer)".filter { $0 != " " }
-      try await twin.terminal.eventually("\(words) is offered", { try twin.terminal.screen() }) {
-        $0.filter { !$0.isWhitespace && $0 != "┃" }.contains(words)
+      let message = "can be loaded (3 lines, up to step 1): \(offer)".filter { $0 != " " }
+      try await mirror.terminal.eventually(
+        "\(message) is offered", { try mirror.terminal.screen() }
+      ) {
+        $0.filter { !$0.isWhitespace && $0 != "┃" }.contains(message)
       }
-      try twin.terminal.press("C-u")
-      try twin.terminal.type(offer)
-      try twin.terminal.press("Enter")
-      try await twin.terminal.shows("loaded: ")
-      try await twin.terminal.shows("step 1/1")
+      try mirror.terminal.press("C-u")
+      try mirror.terminal.type(offer)
+      try mirror.terminal.press("Enter")
+      try await mirror.terminal.shows("loaded: ")
+      try await mirror.terminal.shows("step 1/1")
     }
 
     @Test func `a saved lesson stop is ignored unless the earlier stops were reached too`()
       async throws
     {
-      let twin = try await MirroredTerminal.started()
-      let page = try twin.scratchFile("page.pbft")
+      let mirror = try await MirroredTerminal.started()
+      let scenarioPath = try mirror.scratchFile("page.pbft")
       let text = "stop\nrequest alice get x\nstop\nsession 1 \"0.1\"\nrequest alice get x\n"
-      for (reached, kept) in [("reached 2\n", 0), ("reached 1\nreached 2\n", 2)] {
-        try (text + reached).write(toFile: page, atomically: false, encoding: .utf8)
-        try twin.terminal.restart()
-        try twin.terminal.runProgram("'\(page)'")
-        try await twin.terminal.shows("q quit")
-        try twin.terminal.type(":save \"\(page)\"")
-        try twin.terminal.press("Enter")
-        try await twin.terminal.shows("saved: ")
-        #expect(try MirroredTerminal.session(page).reached.count == kept)
+      for (reachedLines, expectedCount) in [("reached 2\n", 0), ("reached 1\nreached 2\n", 2)] {
+        try (text + reachedLines).write(toFile: scenarioPath, atomically: false, encoding: .utf8)
+        try mirror.terminal.restart()
+        try mirror.terminal.runProgram("'\(scenarioPath)'")
+        try await mirror.terminal.shows("q quit")
+        try mirror.terminal.type(":save \"\(scenarioPath)\"")
+        try mirror.terminal.press("Enter")
+        try await mirror.terminal.shows("saved: ")
+        #expect(try MirroredTerminal.session(scenarioPath).reachedStops.count == expectedCount)
       }
     }
 
     @Test func `saving to a full disk leaves the previous file intact`() async throws {
-      let twin = try await MirroredTerminal.started(columns: 200)
-      let page = try twin.scratchFile("page.pbft")
+      let mirror = try await MirroredTerminal.started(columns: 200)
+      let scenarioPath = try mirror.scratchFile("page.pbft")
       let demo = try String(
-        contentsOfFile: checkedOut("demos/2-primary-crash.pbft"), encoding: .utf8)
+        contentsOfFile: repositoryPath("demos/2-primary-crash.pbft"), encoding: .utf8)
       let session = demo + "session 1 \"0.1\"\nrequest alice append x a\nstep 3\n"
-      try session.write(toFile: page, atomically: false, encoding: .utf8)
-      try twin.terminal.restart()
-      try await twin.terminal.shows("$")
-      try twin.terminal.run("ulimit -f 1")
-      try twin.terminal.runProgram("--no-journal '\(page)'")
-      try await twin.terminal.shows("q quit")
-      try twin.terminal.type(":save \"\(page)\"")
-      try twin.terminal.press("Enter")
-      try await twin.terminal.shows("the output is incomplete: ")
-      #expect(try String(contentsOfFile: page, encoding: .utf8) == session)
-      let left = try FileManager.default.contentsOfDirectory(atPath: twin.terminal.stateHome)
+      try session.write(toFile: scenarioPath, atomically: false, encoding: .utf8)
+      try mirror.terminal.restart()
+      try await mirror.terminal.shows("$")
+      try mirror.terminal.run("ulimit -f 1")
+      try mirror.terminal.runProgram("--no-journal '\(scenarioPath)'")
+      try await mirror.terminal.shows("q quit")
+      try mirror.terminal.type(":save \"\(scenarioPath)\"")
+      try mirror.terminal.press("Enter")
+      try await mirror.terminal.shows("the output is incomplete: ")
+      #expect(try String(contentsOfFile: scenarioPath, encoding: .utf8) == session)
+      let remaining = try FileManager.default.contentsOfDirectory(atPath: mirror.terminal.stateHome)
       // Apart from the journal folder, only the scenario remains: there is no partly written file.
-      #expect(left.filter { $0 != "pbftscope" } == ["page.pbft"])
+      #expect(remaining.filter { $0 != "pbftscope" } == ["page.pbft"])
     }
 
     @Test func `saving never overwrites a file that does not belong to the session`() async throws {
-      var twin = try await MirroredTerminal.started(columns: 160, rows: 30)
-      try twin.press(.right, "Right")
-      let mine = try twin.scratchFile("mine.txt")
-      try "my notes\n".write(toFile: mine, atomically: false, encoding: .utf8)
-      let other = try twin.scratchFile("other.pbft")
-      try "step\n".write(toFile: other, atomically: false, encoding: .utf8)
-      let page = try twin.scratchFile("page.pbft")
+      var mirror = try await MirroredTerminal.started(columns: 160, rows: 30)
+      try mirror.press(.right, "Right")
+      let notesPath = try mirror.scratchFile("mine.txt")
+      try "my notes\n".write(toFile: notesPath, atomically: false, encoding: .utf8)
+      let otherScenarioPath = try mirror.scratchFile("other.pbft")
+      try "step\n".write(toFile: otherScenarioPath, atomically: false, encoding: .utf8)
+      let scenarioPath = try mirror.scratchFile("page.pbft")
 
-      try await twin.enter("save \"\(mine)\"", shows: "already exists with other content")
-      #expect(try String(contentsOfFile: mine, encoding: .utf8) == "my notes\n")
-      try await twin.enter("save \"\(other)\"", shows: "already exists with other content")
-      #expect(try String(contentsOfFile: other, encoding: .utf8) == "step\n")
-      try await twin.enter("save \"\(twin.terminal.stateHome)\"", shows: "is not a regular file")
-      try await twin.enter("save \"/nowhere/at/all\"", shows: "cannot be written")
-      let journal = try #require(try twin.journals().first)
-      try await twin.enter("save \"\(journal)\"", shows: "is the journal of a running pbftscope")
+      try await mirror.enter("save \"\(notesPath)\"", shows: "already exists with other content")
+      #expect(try String(contentsOfFile: notesPath, encoding: .utf8) == "my notes\n")
+      try await mirror.enter(
+        "save \"\(otherScenarioPath)\"", shows: "already exists with other content")
+      #expect(try String(contentsOfFile: otherScenarioPath, encoding: .utf8) == "step\n")
+      try await mirror.enter(
+        "save \"\(mirror.terminal.stateHome)\"", shows: "is not a regular file")
+      try await mirror.enter("save \"/nowhere/at/all\"", shows: "cannot be written")
+      let journal = try #require(try mirror.journals().first)
+      try await mirror.enter("save \"\(journal)\"", shows: "is the journal of a running pbftscope")
 
-      try await twin.enter("save \"\(page)\"", shows: "saved: ")
-      #expect(try SessionReader.read(String(contentsOfFile: page, encoding: .utf8)).linesPlayed > 0)
-      try twin.press(.right, "Right")
-      try await twin.enter("save \"\(page)\"", shows: "saved: ")
+      try await mirror.enter("save \"\(scenarioPath)\"", shows: "saved: ")
+      #expect(
+        try SessionReader.read(String(contentsOfFile: scenarioPath, encoding: .utf8)).linesPlayed
+          > 0)
+      try mirror.press(.right, "Right")
+      try await mirror.enter("save \"\(scenarioPath)\"", shows: "saved: ")
       // A file that the user has changed since the last save is not overwritten either.
-      try "my notes\n".write(toFile: page, atomically: false, encoding: .utf8)
-      try await twin.enter("save \"\(page)\"", shows: "already exists with other content")
-      #expect(try String(contentsOfFile: page, encoding: .utf8) == "my notes\n")
-      let left = try FileManager.default.contentsOfDirectory(atPath: twin.terminal.stateHome)
-      #expect(left.sorted() == ["mine.txt", "other.pbft", "page.pbft", "pbftscope"])
+      try "my notes\n".write(toFile: scenarioPath, atomically: false, encoding: .utf8)
+      try await mirror.enter("save \"\(scenarioPath)\"", shows: "already exists with other content")
+      #expect(try String(contentsOfFile: scenarioPath, encoding: .utf8) == "my notes\n")
+      let remaining = try FileManager.default.contentsOfDirectory(atPath: mirror.terminal.stateHome)
+      #expect(remaining.sorted() == ["mine.txt", "other.pbft", "page.pbft", "pbftscope"])
     }
   }
 }
@@ -209,10 +216,10 @@ extension MirroredTerminal {
   }
 
   /// Runs `line` in the command palette, waits for `message`, and closes the palette.
-  fileprivate mutating func enter(_ line: String, shows words: String) async throws {
+  fileprivate mutating func enter(_ line: String, shows message: String) async throws {
     try type(":" + line)
     try terminal.press("Enter")
-    try await terminal.shows(words)
+    try await terminal.shows(message)
     try press(.escape, "Escape")
     try await waitUntilScreenMatches()
   }
@@ -223,20 +230,20 @@ extension Model {
   /// mirrored terminal.
   ///
   /// The program is first restarted with `arguments`, unless they are nil.
-  fileprivate func shown(
-    by twin: MirroredTerminal, _ arguments: String? = nil, saying words: String = "loaded: "
+  fileprivate func expectOpened(
+    in mirror: MirroredTerminal, _ arguments: String? = nil, message: String = "loaded: "
   ) async throws -> MirroredTerminal {
     if let arguments {
-      try twin.terminal.restart()
-      try twin.terminal.runProgram(arguments)
+      try mirror.terminal.restart()
+      try mirror.terminal.runProgram(arguments)
     }
-    try await twin.terminal.shows(words)
+    try await mirror.terminal.shows(message)
     let model = Model(history: history, lesson: lesson)
-    var other = MirroredTerminal(terminal: twin.terminal, model: model, size: twin.size)
-    try other.resize(columns: twin.size.columns, rows: twin.size.rows)
+    var reopened = MirroredTerminal(terminal: mirror.terminal, model: model, size: mirror.size)
+    try reopened.resize(columns: mirror.size.columns, rows: mirror.size.rows)
     // The next key press clears the status message.
-    if arguments == nil { try other.press(.escape, "Escape") }
-    try await other.waitUntilScreenMatches()
-    return other
+    if arguments == nil { try reopened.press(.escape, "Escape") }
+    try await reopened.waitUntilScreenMatches()
+    return reopened
   }
 }

@@ -13,7 +13,9 @@ extension RealProgram {
       return terminal
     }
 
-    @Test func `the settings file sets the theme, glyphs, mouse, speed and key bindings`() async throws {
+    @Test func `the settings file sets the theme, glyphs, mouse, speed and key bindings`()
+      async throws
+    {
       let terminal = try terminal(
         "theme light\nascii on\nmouse off\npace x2\nkey F6 step\nkey F7 faster\n")
       try terminal.runProgram()
@@ -35,7 +37,8 @@ extension RealProgram {
       #expect(try terminal.value("#{mouse_any_flag}") == "1")
     }
 
-    @Test func `a bad settings line is reported until a key press, and other lines still apply`() async throws
+    @Test func `a bad settings line is reported until a key press, and other lines still apply`()
+      async throws
     {
       let terminal = try terminal("them light\nkey F6 step\n")
       try terminal.runProgram()
@@ -45,7 +48,9 @@ extension RealProgram {
       #expect(!screen.contains("\"them\";"))
     }
 
-    @Test func `settings errors are printed as lines in plain mode and when output is piped`() async throws {
+    @Test func `settings errors are printed as lines in plain mode and when output is piped`()
+      async throws
+    {
       let terminal = try terminal("pace 3\ntheme blue\n", columns: 200)
       try terminal.run("clear; echo quit | '\(builtProgram("pbftscope"))' --plain --no-journal")
       try await terminal.shows("config: line 1, column 6: there is no pace \"3\"")
@@ -64,13 +69,13 @@ extension RealProgram {
       ("ln -s /nowhere", "q quit"),
     ])
     func `the program still starts if the settings file is unusable`(
-      command: String, words: String
+      command: String, expectedText: String
     ) async throws {
       let terminal = try terminal("")
       let file = terminal.configHome + "/pbftscope/config"
       try Tmux.shell("rm '\(file)'; \(command) '\(file)'")
       try terminal.runProgram()
-      try await terminal.shows(words)
+      try await terminal.shows(expectedText)
       try await terminal.shows("q quit")
     }
   }

@@ -14,9 +14,9 @@ extension RealProgram {
       `opening a demo, restarting it and creating a cluster each start a new journal`()
       async throws
     {
-      let twin = try await MirroredTerminal.started(
+      let mirror = try await MirroredTerminal.started(
         demo: "2-primary-crash.pbft", columns: 100, rows: 30)
-      let terminal = twin.terminal
+      let terminal = mirror.terminal
       try terminal.type("2c")
       try await terminal.shows("R2 ✗ CRASHED")
 
@@ -64,18 +64,18 @@ extension RealProgram {
       try terminal.press("Enter")
       try await terminal.shows("step 1/1")
       try terminal.type("q")
-      try await terminal.leftWith(0)
+      try await terminal.expectExit(status: 0)
 
-      let journals = try twin.journals()
-      let told = try journals.map { path -> String in
+      let journals = try mirror.journals()
+      let summaries = try journals.map { path -> String in
         let session = try MirroredTerminal.session(path)
         let n = session.history.world.replicas.count
         let crashed = session.history.world.isCrashed(ReplicaID(2)) ? " crashed" : ""
         return
-          "\(session.scenario.title ?? "-") n=\(n) stops \(session.reached.count)\(crashed)"
+          "\(session.scenario.title ?? "-") n=\(n) stops \(session.reachedStops.count)\(crashed)"
       }
       #expect(
-        told.sorted() == [
+        summaries.sorted() == [
           "- n=7 stops 0", "The normal case, from request to checkpoint n=4 stops 0",
           "The normal case, from request to checkpoint n=4 stops 1",
           "The primary crashes between PREPARE and COMMIT n=4 stops 0 crashed",

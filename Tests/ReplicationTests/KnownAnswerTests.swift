@@ -32,12 +32,12 @@ import Testing
     #expect(
       !KeyPair.verifies(bytes(signature).dropLast(), over: bytes(message), under: keys.publicKey))
     #expect(!KeyPair.verifies([], over: bytes(message), under: keys.publicKey))
-    for place in 0..<64 {
+    for index in 0..<64 {
       var forged = bytes(signature)
-      forged[place] ^= 1
+      forged[index] ^= 1
       #expect(
         !KeyPair.verifies(forged, over: bytes(message), under: keys.publicKey),
-        "byte \(place) was changed")
+        "byte \(index) was changed")
     }
   }
 

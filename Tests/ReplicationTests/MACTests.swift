@@ -11,7 +11,7 @@ import Testing
   }
 
   /// Returns the indices of the replicas that accept a message from `signer` as coming from R0.
-  private func convinced(by signer: Signer, in epoch: Int? = nil) -> [Int] {
+  private func acceptingReplicas(for signer: Signer, in epoch: Int? = nil) -> [Int] {
     let signature = signer.sign(as: .replica(replicas[0]), in: epoch) { content }
     return replicas.filter { signature.isSignedBy(replicas[0], for: $0) }.map(\.index)
   }
@@ -19,22 +19,22 @@ import Testing
   @Test(arguments: Scheme.allCases)
   func `each receiver verifies its own MAC independently, under either scheme`(scheme: Scheme) {
     let honest = signer(0, scheme)
-    #expect(convinced(by: honest) == [1, 2, 3])
-    #expect(convinced(by: honest.failing(for: ReplicaSet([replicas[2]]))) == [1, 3])
-    #expect(convinced(by: honest.failing(for: ReplicaSet(replicas))) == [])
-    #expect(convinced(by: honest.addressing(replicas[3])) == [3])
-    #expect(convinced(by: honest.signing) == [0, 1, 2, 3])
-    #expect(convinced(by: honest.corrupting) == [])
-    #expect(convinced(by: signer(1, scheme)) == [])
-    #expect(convinced(by: honest.grown(to: 1), in: 0) == [])
-    #expect(convinced(by: honest.grown(to: 1), in: 1) == [1, 2, 3])
+    #expect(acceptingReplicas(for: honest) == [1, 2, 3])
+    #expect(acceptingReplicas(for: honest.failing(for: ReplicaSet([replicas[2]]))) == [1, 3])
+    #expect(acceptingReplicas(for: honest.failing(for: ReplicaSet(replicas))) == [])
+    #expect(acceptingReplicas(for: honest.addressing(replicas[3])) == [3])
+    #expect(acceptingReplicas(for: honest.usingSignatures) == [0, 1, 2, 3])
+    #expect(acceptingReplicas(for: honest.withCorruptSignatures) == [])
+    #expect(acceptingReplicas(for: signer(1, scheme)) == [])
+    #expect(acceptingReplicas(for: honest.advanced(toEpoch: 1), in: 0) == [])
+    #expect(acceptingReplicas(for: honest.advanced(toEpoch: 1), in: 1) == [1, 2, 3])
   }
 
   @Test func `no replica accepts MACs made with keys from a different seed`() {
     let owner = Principal.replica(replicas[0])
     let ring = KeyRing(
       of: owner, in: 0, issued: KeyDirectory(seed: 2), published: KeyDirectory(seed: 1))
-    #expect(convinced(by: Signer(owner: owner, keys: ring).usingMACs(for: replicas)) == [])
+    #expect(acceptingReplicas(for: Signer(owner: owner, keys: ring).usingMACs(for: replicas)) == [])
   }
 
   @Test func `every sender, receiver and key number has its own MAC`() {

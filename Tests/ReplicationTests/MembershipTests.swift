@@ -20,8 +20,8 @@ import Testing
     #expect(2 * quorum - n > f && quorum <= n - f)
     #expect(membership.isQuorum(ReplicaSet(members(0..<quorum))))
     #expect(!membership.isQuorum(ReplicaSet(members(1..<quorum))))
-    #expect(membership.hasCorrect(ReplicaSet(members(0...f))))
-    #expect(!membership.hasCorrect(ReplicaSet(members(1...f))))
+    #expect(membership.includesCorrectReplica(ReplicaSet(members(0...f))))
+    #expect(!membership.includesCorrectReplica(ReplicaSet(members(1...f))))
   }
 
   @Test func `a non-member never counts towards a quorum or becomes primary`() {

@@ -4,22 +4,22 @@ import Testing
 @Suite struct `A shared list` {
   @Test func `a SharedList behaves like an array, and mutating it leaves its copies unchanged`() {
     var random = SplitMix64(1)
-    var (list, plain) = (SharedList(0..<1_000), Array(0..<1_000))
+    var (list, reference) = (SharedList(0..<1_000), Array(0..<1_000))
     var copies: [(SharedList<Int>, [Int])] = []
     // Grow and shrink the list across the boundaries of its storage chunks and of its first group
     // of chunks.
     for value in 0..<1_500 {
-      let index = plain.count - Int.random(in: 0...40, using: &random)
+      let index = reference.count - Int.random(in: 0...40, using: &random)
       list.insert(value, at: index)
-      plain.insert(value, at: index)
+      reference.insert(value, at: index)
       guard value % 50 == 49 else { continue }
-      copies.append((list, plain))
+      copies.append((list, reference))
       let count = Int.random(in: 985...1_030, using: &random)
       list.truncate(to: count)
-      plain = Array(plain.prefix(count))
-      copies.append((list, plain))
+      reference = Array(reference.prefix(count))
+      copies.append((list, reference))
     }
     #expect(copies.allSatisfy { Array($0) == $1 && $0 == SharedList($1) })
-    #expect(Fingerprint.bits { $0.combine(list) } == Fingerprint.bits { $0.combine(plain) })
+    #expect(Fingerprint.bits { $0.combine(list) } == Fingerprint.bits { $0.combine(reference) })
   }
 }

@@ -6,10 +6,10 @@ import Testing
   /// The signer's name and epoch are correct in both cases, so only Ed25519 verification can detect
   /// the wrong key.
   @Test(arguments: [(UInt64(1), true), (2, false)])
-  func `a signature is valid only if it matches the published key`(issuer: UInt64, isValid: Bool) {
+  func `a signature is valid only if it matches the published key`(keySeed: UInt64, isValid: Bool) {
     let owner = Principal.replica(ReplicaID(1))
     let keys = KeyRing(
-      of: owner, in: 0, issued: KeyDirectory(seed: issuer), published: KeyDirectory(seed: 1))
+      of: owner, in: 0, issued: KeyDirectory(seed: keySeed), published: KeyDirectory(seed: 1))
     for epoch in [nil, 0, 3] {
       let signature = Signer(owner: owner, keys: keys).sign(as: owner, in: epoch) {
         Encoder(tag: "test")

@@ -5,20 +5,22 @@ import Simulation
 import Testing
 
 @Suite struct `The explanation of an attack` {
-  private func explained(
+  private func explanationLines(
     _ settings: String, goal: String = "violated agreement", byzantine: Int? = nil
   )
     throws -> [String]
   {
-    let world = try played(settings).world
+    let world = try playScenario(settings).world
     return try AttackExplanation(
       #require(world.search(goal, byzantine: byzantine).attack), from: world
     ).lines
   }
 
-  @Test func `an attack explanation lists the moves, their effects and the violation in order`() throws {
+  @Test func `an attack explanation lists the moves, their effects and the violation in order`()
+    throws
+  {
     #expect(
-      try explained("without=prepared") == [
+      try explanationLines("without=prepared") == [
         "1. alice sends request A.", "2. bob sends request B.",
         "3. Byzantine R0 withholds its own proposals and sends a PRE-PREPARE for A to R1 and for B to R2 and R3, then a COMMIT for B to R3 (view 0, seq 1).",
         "4. In view 0, R1 prepares A at seq 1.",
@@ -32,15 +34,15 @@ import Testing
 
   @Test func `an attack explanation notes when there are more faults than are tolerated`() throws {
     #expect(
-      try explained("", byzantine: 2).last
+      try explanationLines("", byzantine: 2).last
         == "This run has 2 faulty replicas, but the cluster tolerates 1.")
     #expect(
-      try explained("protocol=paxos", byzantine: 1).last?.hasSuffix(
+      try explanationLines("protocol=paxos", byzantine: 1).last?.hasSuffix(
         "Multi-Paxos tolerates only crashes.") == true)
   }
 
   @Test func `an attack explanation summarises consecutive requests in one sentence`() throws {
-    let lines = try explained("", goal: "R1 executed 7")
+    let lines = try explanationLines("", goal: "R1 executed 7")
     #expect(lines.count == 2 && lines[0] == "1. alice sends 7 requests, one after the other.")
     #expect(
       lines.last?.contains(#/^2\. R1 receives COMMIT.* Now `R1 executed 7` is true\.$/#) == true)

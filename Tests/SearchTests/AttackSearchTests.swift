@@ -12,13 +12,15 @@ import Testing
     "durable-pre-prepared", "durable-view", "one-pre-prepare", "prepared", "new-view-quorum",
     "new-view-computed", "not-from-primary", "prepared-proofs", "one-vote",
   ])
-  func `the search finds an agreement violation that occurs only with the rule off`(rule: String) throws {
-    let world = try played("without=\(rule)").world
+  func `the search finds an agreement violation that occurs only with the rule off`(rule: String)
+    throws
+  {
+    let world = try playScenario("without=\(rule)").world
     for seed: UInt64 in 1...5 {
       let attack = try #require(world.search(seed: seed).attack, "seed \(seed)")
       #expect((1...6).contains(attack.moveCount))
       #expect(try world.expectReplays(attack) <= 1)
-      var control = try played("").world
+      var control = try playScenario("").world
       for command in attack.commands.dropLast() + [.run(.seconds(10))] {
         _ = try? control.perform(command)
       }
@@ -29,8 +31,10 @@ import Testing
   @Test(arguments: [
     ("", 2), ("auth=macs", 2), ("protocol=vr", 1), ("protocol=paxos", 1), ("n=7", 3),
   ])
-  func `the search violates agreement with one more Byzantine replica than is tolerated`(settings: String, count: Int) throws {
-    let world = try played(settings).world
+  func `the search violates agreement with one more Byzantine replica than is tolerated`(
+    settings: String, count: Int
+  ) throws {
+    let world = try playScenario(settings).world
     let attack = try #require(world.search(byzantine: count).attack)
     #expect(try world.expectReplays(attack) == count)
   }
@@ -45,7 +49,8 @@ import Testing
     ("spare=1", ["request admin members 0: +R4", "run 5s"]),
   ])
   func `the search can start in the middle of a run`(settings: String, lines: [String]) throws {
-    let world = try played(settings, lines.joined(separator: "\n"), "rule committed off").world
+    let world = try playScenario(settings, lines.joined(separator: "\n"), "rule committed off")
+      .world
     #expect(try world.expectReplays(#require(world.search().attack)) <= 1)
   }
 
@@ -54,14 +59,15 @@ import Testing
     "protocol=vr", "protocol=paxos",
   ])
   func `the search finds no violation with every rule on`(settings: String) throws {
-    let world = try played(settings).world
-    let search = try world.search("violated", plans: 1_000, seed: Seeds.chosen ?? 1)
+    let world = try playScenario(settings).world
+    let search = try world.search("violated", plans: 1_000, seed: Seeds.fromEnvironment ?? 1)
     #expect(search.attack?.commands.map(\.text) == nil)
     #expect(search.planCount == 1_000 && search.stepCount > 20_000)
   }
 
-  @Test func `an attack found after a reconfiguration can refer to views of the new epoch`() throws {
-    let world = try played("spare=1", "request admin members 0: +R4", "run 5s").world
+  @Test func `an attack found after a reconfiguration can refer to views of the new epoch`() throws
+  {
+    let world = try playScenario("spare=1", "request admin members 0: +R4", "run 5s").world
     let attack = try #require(world.search("R3 refused one-pre-prepare", byzantine: 1).attack)
     try world.expectReplays(attack)
     let line = "misbehave R0 withhold PRE-PREPARE v 1.2"
@@ -69,42 +75,44 @@ import Testing
   }
 
   @Test func `the search finds an attack even if the cluster never becomes idle`() throws {
-    let world = try played(
+    let world = try playScenario(
       "protocol=vr heartbeat=100ms T=20s", "cut alice>*", "request alice put x 2"
     ).world
     try world.expectReplays(#require(world.search("R2 crashed").attack))
   }
 
   @Test func `replicas that are already faulty count towards the search's fault limit`() throws {
-    let crashed = try played("", "crash R3").world
-    let both = "R3 crashed and R0 faulty"
-    #expect(try crashed.search(both, plans: 1_000).attack == nil)
-    #expect(try crashed.search(both, byzantine: 2).attack != nil)
-    let two = try played("", "crash R1", "crash R2").world
-    #expect(try two.search("R0 crashed and R3 crashed", plans: 8_000).attack == nil)
-    let byzantine = try played("", "misbehave R3 lie-to-clients").world
+    let crashed = try playScenario("", "crash R3").world
+    let goal = "R3 crashed and R0 faulty"
+    #expect(try crashed.search(goal, plans: 1_000).attack == nil)
+    #expect(try crashed.search(goal, byzantine: 2).attack != nil)
+    let twoCrashed = try playScenario("", "crash R1", "crash R2").world
+    #expect(try twoCrashed.search("R0 crashed and R3 crashed", plans: 8_000).attack == nil)
+    let byzantine = try playScenario("", "misbehave R3 lie-to-clients").world
     #expect(try byzantine.search("R0 faulty or R1 faulty or R2 faulty", plans: 1_000).attack == nil)
   }
 
   @Test func `the search respects the limits on moves and Byzantine replicas`() throws {
-    let world = try played("without=one-pre-prepare").world
+    let world = try playScenario("without=one-pre-prepare").world
     #expect(try world.search(byzantine: 0, plans: 1_000).attack == nil)
-    #expect(try played("").world.search("view 4", moves: 1, plans: 500).attack == nil)
+    #expect(try playScenario("").world.search("view 4", moves: 1, plans: 500).attack == nil)
   }
 
   @Test(arguments: [
     ("", "view 3", 3), ("protocol=vr", "view 2", 2), ("", "executed 12", 0), ("", "time 9s", 0),
     ("", "R1 changing 1", 1), ("", "R2 refused one-pre-prepare", 2), ("", "R0 crashed", 1),
   ])
-  func `the search reaches goals other than invariant violations`(settings: String, goal: String, mostMoves: Int) throws {
-    let world = try played(settings).world
+  func `the search reaches goals other than invariant violations`(
+    settings: String, goal: String, maxMoves: Int
+  ) throws {
+    let world = try playScenario(settings).world
     let attack = try #require(world.search(goal).attack)
     try world.expectReplays(attack)
-    #expect(attack.moveCount <= mostMoves)
+    #expect(attack.moveCount <= maxMoves)
   }
 
   @Test func `the search can start from a state that already violates another invariant`() throws {
-    let start = try played("without=prepared").world
+    let start = try playScenario("without=prepared").world
     var world = start
     for command in try #require(start.search("violated prepared-unique").attack).commands {
       _ = try world.perform(command)
@@ -112,15 +120,17 @@ import Testing
     try world.expectReplays(#require(world.search().attack))
   }
 
-  @Test func `the search result is the same with any number of jobs and when run incrementally`() throws {
-    let world = try played("without=durable-view").world
-    let one = try world.search()
-    let attack = try #require(one.attack)
-    #expect(attack.plan > 2 * PlanBatch.size)
-    var sliced = try AttackSearch(for: attack.goal, from: world, limits: SearchLimits())
-    while !sliced.isOver { sliced.proceed() }
-    for other in [try world.search(jobs: 2), try world.search(jobs: 7), sliced] {
-      #expect(other.attack == attack && other.planCount == one.planCount)
+  @Test func `the search result is the same with any number of jobs and when run incrementally`()
+    throws
+  {
+    let world = try playScenario("without=durable-view").world
+    let singleJob = try world.search()
+    let attack = try #require(singleJob.attack)
+    #expect(attack.planNumber > 2 * PlanBatch.size)
+    var incremental = try AttackSearch(for: attack.goal, from: world, limits: SearchLimits())
+    while !incremental.isOver { incremental.proceed() }
+    for other in [try world.search(jobs: 2), try world.search(jobs: 7), incremental] {
+      #expect(other.attack == attack && other.planCount == singleJob.planCount)
     }
     #expect(try world.search(seed: 2).attack != attack)
   }
@@ -128,24 +138,24 @@ import Testing
   @Test func `search shards together do the same work as an unsharded search`() throws {
     // With this rule off, many plans are near misses and get mutated, but the goal is never
     // reached.
-    let world = try played("without=committed").world
+    let world = try playScenario("without=committed").world
     let goal = "violated only-requested"
-    let whole = try world.search(goal, plans: 1_600)
-    let parts = try (1...4).map {
+    let unsharded = try world.search(goal, plans: 1_600)
+    let shards = try (1...4).map {
       try world.search(goal, plans: 1_600, shard: #require(Shard("\($0)/4")))
     }
-    #expect(parts.map(\.planCount) == [500, 500, 350, 250])
-    #expect(parts.map(\.stepCount).reduce(0, +) == whole.stepCount)
+    #expect(shards.map(\.planCount) == [500, 500, 350, 250])
+    #expect(shards.map(\.stepCount).reduce(0, +) == unsharded.stepCount)
   }
 
   @Test func `mutating an attack plan keeps about three quarters of its decisions`() {
     var random = RandomSource(1)
     let seeds = PlanSeeds(&random)
-    let kept = (0..<100).map { _ in
+    let unchangedCount = (0..<100).map { _ in
       let mutated = seeds.mutated(&random)
       return PlanSeeds.Decision.allCases.count { mutated[$0] == seeds[$0] }
     }.reduce(0, +)
-    #expect((70...80).contains(kept / PlanSeeds.Decision.allCases.count))
+    #expect((70...80).contains(unchangedCount / PlanSeeds.Decision.allCases.count))
   }
 
   @Test(arguments: ["", "0/4", "5/4", "1/0", "1", "1/2/3", "a/b", "-1/4", "1/2000000"])
@@ -161,7 +171,7 @@ import Testing
           debugger.reject()
         }
       }
-      #expect(debugger.kept == needed)
+      #expect(debugger.shortestPassing == needed)
     }
   }
 }

@@ -9,7 +9,7 @@ extension Campaign {
   ) {
     for seed in seeds {
       if isOver(self) { return }
-      take(Self.outcome(of: seed, like: self) { isOver(self) })
+      record(Self.outcome(of: seed, like: self) { isOver(self) })
     }
   }
 }

@@ -11,51 +11,53 @@ import Testing
   @Test func `a campaign's totals do not depend on the order of its seeds`() {
     var campaign = Campaign()
     campaign.run(seeds: 1...8)
-    var one = Campaign()
-    one.run(seeds: [1, 3, 5, 7, 2, 4, 6, 8])
-    #expect(one.tally == campaign.tally)
-    #expect(campaign.tally.worlds == 8 && campaign.failure == nil)
-    #expect(campaign.tally.deliveries > 1_000 && campaign.tally.refusals.count > 5)
+    var reordered = Campaign()
+    reordered.run(seeds: [1, 3, 5, 7, 2, 4, 6, 8])
+    #expect(reordered.statistics == campaign.statistics)
+    #expect(campaign.statistics.runCount == 8 && campaign.failure == nil)
+    #expect(campaign.statistics.deliveries > 1_000 && campaign.statistics.rejections.count > 5)
   }
 
   @Test(arguments: [1, 2, 5])
   func `a parallel campaign gives the same result as a sequential one`(jobs: Int) throws {
     // Some seeds pass before the first failing seed, and later seeds fail too.
-    var inTurn = Campaign(rulesOff: [.committed])
-    inTurn.run(seeds: 1...300) { $0.failure != nil }
+    var sequential = Campaign(rulesOff: [.committed])
+    sequential.run(seeds: 1...300) { $0.failure != nil }
     var campaign = Campaign(rulesOff: [.committed])
     campaign.search(from: 1, jobs: jobs)
     let failure = try #require(campaign.failure)
-    #expect(failure.scenario == inTurn.failure?.scenario && campaign.tally == inTurn.tally)
-    #expect(failure.tally == inTurn.failure?.tally)
-    #expect(failure.faultCommands == inTurn.failure?.faultCommands)
-    #expect(UInt64(campaign.tally.worlds) == failure.seed)
+    #expect(
+      failure.scenario == sequential.failure?.scenario
+        && campaign.statistics == sequential.statistics)
+    #expect(failure.statistics == sequential.failure?.statistics)
+    #expect(failure.faultCommandCount == sequential.failure?.faultCommandCount)
+    #expect(UInt64(campaign.statistics.runCount) == failure.seed)
     var bounded = Campaign()
     bounded.search(from: .max - 2, jobs: jobs)
-    #expect(bounded.tally.worlds == 3)
+    #expect(bounded.statistics.runCount == 3)
   }
 
   @Test func `a campaign ends when its stop condition becomes true`() {
     var campaign = Campaign()
-    campaign.search(from: 1, jobs: 1) { $0.tally.worlds == 2 }
-    #expect(campaign.tally.worlds == 2)
+    campaign.search(from: 1, jobs: 1) { $0.statistics.runCount == 2 }
+    #expect(campaign.statistics.runCount == 2)
   }
 
   @Test func `a campaign abandons an overlong run and can be stopped in mid-run`() {
     // With this seed, a client is forced to retry so often that it waits for days of simulated
     // time.
     let rules: RuleSet = [.timeout, .resend, .reconnect]
-    let long = RandomWalk.outcome(of: 16_000, rulesOff: rules)
-    #expect(long.tally.givenUp == 1 && long.tally.steps >= Trial.mostSteps)
-    #expect(long.isFine && long.complaints.isEmpty)
-    var asked = 0
+    let longRun = RandomWalk.outcome(of: 16_000, rulesOff: rules)
+    #expect(longRun.statistics.abandonedRuns == 1 && longRun.statistics.steps >= Trial.maxSteps)
+    #expect(longRun.isSuccess && longRun.problemDescriptions.isEmpty)
+    var pollCount = 0
     var campaign = Campaign(rulesOff: rules)
     campaign.run(seeds: 16_000...) { _ in
-      asked += 1
-      return asked > 10
+      pollCount += 1
+      return pollCount > 10
     }
-    #expect(campaign.tally.worlds == 1 && campaign.tally.givenUp == 1)
-    #expect(campaign.tally.steps < Trial.mostSteps / 10)
+    #expect(campaign.statistics.runCount == 1 && campaign.statistics.abandonedRuns == 1)
+    #expect(campaign.statistics.steps < Trial.maxSteps / 10)
   }
 
   @Test(arguments: [Rule.committed, .proofsInViewChange])
@@ -67,7 +69,7 @@ import Testing
     var campaign = Campaign(rulesOff: rules)
     campaign.run(seeds: 1...300) { $0.failure != nil }
     let failure = try #require(campaign.failure, "300 walks without \(rule.name) went well")
-    let shortest = Minimiser.minimised(failure, plays: 600)
+    let shortest = Minimiser.minimised(failure, maxReplays: 600)
     let seed = failure.seed
     #expect(shortest.commands.count * 2 < failure.commands.count, "PBFT_SEED=\(seed)")
     let invariant = try #require(failure.violations.first?.invariant)
@@ -75,10 +77,10 @@ import Testing
 
     let scenario = try Scenario(parsing: shortest.scenario.text)
     #expect(scenario.statements == shortest.scenario.statements)
-    var wrong = ScenarioPlayer(scenario)
-    try wrong.play()
-    #expect(wrong.history.world.violations == shortest.violations, "PBFT_SEED=\(seed)")
-    #expect(!wrong.passed)
+    var player = ScenarioPlayer(scenario)
+    try player.play()
+    #expect(player.history.world.violations == shortest.violations, "PBFT_SEED=\(seed)")
+    #expect(!player.passed)
   }
 
   @Test func `a campaign finds a liveness failure and minimises it to a replayable scenario`()
@@ -87,10 +89,10 @@ import Testing
     var campaign = Campaign(rulesOff: [.resend, .reconnect])
     campaign.run(seeds: 1...300) { $0.failure != nil }
     let failure = try #require(campaign.failure, "300 walks without resend went well")
-    let complaint = try #require(failure.unsettled)
-    #expect(complaint.contains("after the faults stopped") || complaint.contains("still behind"))
-    let shortest = Minimiser.minimised(failure, plays: 60)
-    #expect(shortest.unsettled != nil)
+    let problem = try #require(failure.livenessFailure)
+    #expect(problem.contains("after the faults stopped") || problem.contains("still behind"))
+    let shortest = Minimiser.minimised(failure, maxReplays: 60)
+    #expect(shortest.livenessFailure != nil)
     #expect(shortest.commands.count < failure.commands.count)
     let scenario = try Scenario(parsing: shortest.scenario.text)
     var player = ScenarioPlayer(scenario)
@@ -102,31 +104,31 @@ import Testing
     var campaign = Campaign(rulesOff: [.reconnect])
     campaign.run(seeds: 1...100) { $0.failure != nil }
     let failure = try #require(campaign.failure, "100 walks without reconnect went well")
-    #expect(failure.unsettled?.contains("still behind") == true)
-    #expect(RandomWalk.outcome(of: failure.seed).isFine)
+    #expect(failure.livenessFailure?.contains("still behind") == true)
+    #expect(RandomWalk.outcome(of: failure.seed).isSuccess)
   }
 
   @Test func `the minimiser ends when its stop condition becomes true`() throws {
     var campaign = Campaign(rulesOff: [.committed])
     campaign.run(seeds: 1...300) { $0.failure != nil }
     let failure = try #require(campaign.failure)
-    var asked = 0
-    let short = Minimiser.minimised(failure) {
-      asked += 1
-      return asked > 5
+    var pollCount = 0
+    let minimised = Minimiser.minimised(failure) {
+      pollCount += 1
+      return pollCount > 5
     }
-    #expect(asked < 12)
-    #expect(short.violations.first?.invariant == failure.violations.first?.invariant)
+    #expect(pollCount < 12)
+    #expect(minimised.violations.first?.invariant == failure.violations.first?.invariant)
     #expect(Minimiser.minimised(failure) { true }.violations.isEmpty == false)
   }
 
   @Test func `the minimiser leaves a passing run unchanged`() {
     let outcome = RandomWalk.outcome(of: 1)
-    #expect(outcome.isFine && outcome.complaints.isEmpty)
+    #expect(outcome.isSuccess && outcome.problemDescriptions.isEmpty)
     let minimised = Minimiser.minimised(outcome)
-    #expect(minimised.commands == outcome.commands && minimised.tally == outcome.tally)
+    #expect(minimised.commands == outcome.commands && minimised.statistics == outcome.statistics)
     #expect(minimised.scenario == outcome.scenario)
-    #expect(minimised.faultCommands == outcome.faultCommands)
+    #expect(minimised.faultCommandCount == outcome.faultCommandCount)
     #expect(outcome.scenario.commands == outcome.commands)
   }
 }

@@ -8,14 +8,14 @@ import Testing
 @Suite struct `Random runs of VR and Multi-Paxos` {
   @Test(arguments: [ReplicationProtocol.vr, .paxos])
   func `random VR and Multi-Paxos runs stay safe and answer every request after faults end`(
-    known: ReplicationProtocol
+    replicationProtocol: ReplicationProtocol
   ) {
-    var campaign = Campaign(of: known)
+    var campaign = Campaign(of: replicationProtocol)
     campaign.run(seeds: 1...400) { $0.failure != nil }
-    let complaints = campaign.failure?.complaints ?? []
-    #expect(complaints.isEmpty, "seed \(campaign.failure?.seed ?? 0): \(complaints)")
-    #expect(campaign.tally.worlds == 400 && campaign.tally.violations == 0)
-    #expect(campaign.tally.unsettled == 0 && campaign.tally.givenUp < 4)
+    let problems = campaign.failure?.problemDescriptions ?? []
+    #expect(problems.isEmpty, "seed \(campaign.failure?.seed ?? 0): \(problems)")
+    #expect(campaign.statistics.runCount == 400 && campaign.statistics.violations == 0)
+    #expect(campaign.statistics.livenessFailures == 0 && campaign.statistics.abandonedRuns < 4)
   }
 
   /// The limit of 4,000 runs comes from the model used to design these protocols, which found a
@@ -27,10 +27,12 @@ import Testing
     (.promiseTells, .paxos), (.highestBallotValue, .paxos), (.promiseKept, .paxos),
     (.commitOwnBallot, .paxos), (.promiseDurable, .paxos), (.majority, .paxos),
   ])
-  func `random runs find a violation when a VR or Multi-Paxos safety rule is off`(rule: Rule, known: ReplicationProtocol) throws {
-    var campaign = Campaign(of: known, rulesOff: [rule])
-    campaign.run(seeds: 1...4_000) { $0.tally.violations > 0 }
+  func `random runs find a violation when a VR or Multi-Paxos safety rule is off`(
+    rule: Rule, replicationProtocol: ReplicationProtocol
+  ) throws {
+    var campaign = Campaign(of: replicationProtocol, rulesOff: [rule])
+    campaign.run(seeds: 1...4_000) { $0.statistics.violations > 0 }
     let failure = try #require(campaign.failure, "\(rule.name) is missed by nobody")
-    #expect(!failure.violations.isEmpty, "\(rule.name): \(failure.complaints)")
+    #expect(!failure.violations.isEmpty, "\(rule.name): \(failure.problemDescriptions)")
   }
 }

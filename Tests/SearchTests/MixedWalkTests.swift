@@ -10,45 +10,50 @@ import Testing
 /// Runs the first seeds of the `soak --mixed` command.
 @Suite struct `Random runs with features combined` {
   @Test(arguments: 0..<2)
-  func `random runs that combine features keep every invariant, and all replicas catch up`(part: Int) {
-    var changed: [(settings: Settings, size: Int)] = []
+  func `random runs that combine features keep every invariant, and all replicas catch up`(
+    part: Int
+  ) {
+    var reconfigured: [(settings: Settings, size: Int)] = []
     // Regression seeds: the first leaves a replica behind with a conflicting proposal, and the
     // second with a conflicting vote.
-    let misled: UInt64 = part == 0 ? 22_038 : 5_021_215
+    let conflictSeed: UInt64 = part == 0 ? 22_038 : 5_021_215
     // Regression seeds for two rare cases: a proposal arrives too late for the clock bound, and
     // only one correct replica has executed a batch.
-    let rare: UInt64 = part == 0 ? 44_464 : 41_439
-    for seed in Seeds.part(part, of: 2, outOf: 300) + [misled, rare] {
-      var walk = RandomWalk(seed: seed, mixed: true, optimised: seed != misled)
+    let rareCaseSeed: UInt64 = part == 0 ? 44_464 : 41_439
+    for seed in Seeds.part(part, of: 2, outOf: 300) + [conflictSeed, rareCaseSeed] {
+      var walk = RandomWalk(seed: seed, mixed: true, optimised: seed != conflictSeed)
       walk.finish()
-      for complaint in walk.outcome.complaints { fail(complaint, seed) }
-      if walk.outcome.tally.givenUp > 0 { fail("given up", seed) }
+      for problem in walk.outcome.problemDescriptions { fail(problem, seed) }
+      if walk.outcome.statistics.abandonedRuns > 0 { fail("given up", seed) }
       if walk.world.members.epoch > 0 {
-        changed.append((walk.world.settings, walk.world.cluster.replicaCount))
+        reconfigured.append((walk.world.settings, walk.world.cluster.replicaCount))
       }
     }
-    guard Seeds.chosen == nil else { return }
-    #expect(changed.count { $1 < $0.cluster.replicaCount } > 10)
-    #expect(changed.count { $1 > $0.cluster.replicaCount } > 10)
+    guard Seeds.fromEnvironment == nil else { return }
+    #expect(reconfigured.count { $1 < $0.cluster.replicaCount } > 10)
+    #expect(reconfigured.count { $1 > $0.cluster.replicaCount } > 10)
     #expect(
-      changed.map(\.settings).contains {
+      reconfigured.map(\.settings).contains {
         $0.clockBound != nil && $0.outstanding > 1 && $0.batchSize > 1
       })
     #expect(
-      changed.map(\.settings).contains {
+      reconfigured.map(\.settings).contains {
         $0.usesMACs && $0.executesTentatively && $0.hasFastReads && $0.usesDigestReplies
       })
   }
 
-  @Test func `a random run finds that one Byzantine replica stalls view changes in release 93a83adb`() throws
+  @Test
+  func `a random run finds that one Byzantine replica stalls view changes in release 93a83adb`()
+    throws
   {
-    var earlier = RandomWalk(seed: 13, mixed: true, like: .third)
-    earlier.finish()
-    #expect(earlier.outcome.unsettled?.contains("from view 2.0 to view 2.3") == true)
+    var legacyWalk = RandomWalk(seed: 13, mixed: true, like: .third)
+    legacyWalk.finish()
+    #expect(legacyWalk.outcome.livenessFailure?.contains("from view 2.0 to view 2.3") == true)
     // A failing run is saved as a scenario, so each of its commands must survive printing and
     // parsing.
-    let lines = ["world " + earlier.world.configuration.text] + earlier.trial.commands.map(\.text)
+    let lines =
+      ["world " + legacyWalk.world.configuration.text] + legacyWalk.trial.commands.map(\.text)
     let saved = try Scenario(parsing: lines.joined(separator: "\n"))
-    #expect(saved.lines.map(\.statement) == earlier.trial.commands.map { .command($0) })
+    #expect(saved.lines.map(\.statement) == legacyWalk.trial.commands.map { .command($0) })
   }
 }

@@ -7,62 +7,67 @@ import Testing
 @Suite struct `Finding the faults that caused a condition` {
   /// Returns the faults in `history` that are needed for the condition `text`, and checks that the
   /// minimised run still meets the condition.
-  private func needed(_ text: String, in history: History, slice: Int = 1_000) throws -> [String] {
+  private func neededFaults(_ text: String, in history: History, slice: Int = 1_000) throws
+    -> [String]
+  {
     let condition = try history.world.condition(text)
-    var needed = try NeededFaults(for: condition, in: history)
-    while !needed.isOver { try needed.proceed(for: slice) }
-    var shorter = History(history.world.configuration)
-    for command in needed.commands { try shorter.perform(command) }
-    #expect(shorter.world.holds(condition))
-    for fault in needed.faults {
+    var analysis = try NeededFaults(for: condition, in: history)
+    while !analysis.isOver { try analysis.proceed(for: slice) }
+    var minimised = History(history.world.configuration)
+    for command in analysis.commands { try minimised.perform(command) }
+    #expect(minimised.world.holds(condition))
+    for fault in analysis.faults {
       #expect(history.recordedAction(after: fault.step - 1) == .command(fault.command))
     }
-    return needed.faults.filter(\.isNeeded).map(\.command.text)
+    return analysis.faults.filter(\.isNeeded).map(\.command.text)
   }
 
   @Test(arguments: ["", "latency=60ms", "protocol=vr", "protocol=paxos", "auth=macs"], [1, 1_000])
-  func `fault minimisation separates needed faults from irrelevant ones`(settings: String, slice: Int) throws {
-    let history = try played(
+  func `fault minimisation separates needed faults from irrelevant ones`(
+    settings: String, slice: Int
+  ) throws {
+    let history = try playScenario(
       settings, "delay R1>R2 20ms", "run 1s", "cut R1>bob", "run 10ms", "heal", "crash R0",
       "request alice put x 1", "run 8s")
-    #expect(try needed("R1 view 1", in: history, slice: slice) == ["crash R0"])
+    #expect(try neededFaults("R1 view 1", in: history, slice: slice) == ["crash R0"])
   }
 
   @Test func `fault minimisation keeps a fault's position among simultaneous events`() throws {
-    let history = try played(
+    let history = try playScenario(
       "latency=60ms", "request alice put x 1", "duplicate #1", "step 4", "crash R2", "run 1s")
     let condition = "R1 pre-prepared 1 and not R2 pre-prepared 1 and R3 executed 1"
-    let before = try played(
+    let earlierCrash = try playScenario(
       "latency=60ms", "request alice put x 1", "duplicate #1", "step 3", "crash R2", "run 1s")
-    #expect(try needed(condition, in: before) == ["crash R2"])
-    #expect(throws: CommandError.self) { try needed(condition, in: history) }
+    #expect(try neededFaults(condition, in: earlierCrash) == ["crash R2"])
+    #expect(throws: CommandError.self) { try neededFaults(condition, in: history) }
   }
 
   @Test func `fault minimisation tracks a dropped message even if its ID changes`() throws {
-    let history = try played(
+    let history = try playScenario(
       "latency=60ms", "request alice put x 1", "duplicate #1", "run 60ms", "drop #5", "run 400ms")
-    #expect(try needed("R1 executed 1 and not R3 pre-prepared 1", in: history) == ["drop #5"])
+    #expect(try neededFaults("R1 executed 1 and not R3 pre-prepared 1", in: history) == ["drop #5"])
   }
 
   @Test func `fault minimisation finds the faults that kept a request from completing`() throws {
-    let history = try played(
+    let history = try playScenario(
       "", "crash R1", "delay R0>R3 5ms", "crash R2", "request alice put x 1", "run 5s")
-    #expect(try needed("not alice/1 accepted", in: history) == ["crash R1", "crash R2"])
+    #expect(try neededFaults("not alice/1 accepted", in: history) == ["crash R1", "crash R2"])
   }
 
-  @Test func `fault minimisation looks past the current step and may need no fault at all`() throws {
-    var history = try played(
+  @Test func `fault minimisation looks past the current step and may need no fault at all`() throws
+  {
+    var history = try playScenario(
       "", "request alice put x 1", "run 10ms", "crash R3", "restart R3", "run 2s")
     history.seek(1)
-    #expect(try needed("alice/1 accepted", in: history) == [])
+    #expect(try neededFaults("alice/1 accepted", in: history) == [])
   }
 
   @Test func `fault minimisation counts an attack's disabled rule as a needed fault`() throws {
-    var history = try played("", "delay R3>bob 1ms", "rule prepared off")
+    var history = try playScenario("", "delay R3>bob 1ms", "rule prepared off")
     for command in try #require(history.world.search().attack).commands {
       try history.perform(command)
     }
-    let faults = try needed("violated agreement", in: history)
+    let faults = try neededFaults("violated agreement", in: history)
     #expect(faults.first == "rule prepared off" && faults.count > 2)
   }
 }

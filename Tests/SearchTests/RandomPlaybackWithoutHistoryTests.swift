@@ -20,7 +20,7 @@ import Testing
 
     init(_ scenario: Scenario, keepingPast: Bool) {
       // `withRules` plays the scenario with all rules on, skipping commands that no longer apply.
-      var player = ScenarioPlayer(scenario, withRules: true, keepingPast: keepingPast)
+      var player = ScenarioPlayer(scenario, isControlRun: true, keepingPast: keepingPast)
       do throws(LanguageError) { try player.play { traceEvents += $1 } } catch {
         self.error = error
       }
@@ -32,22 +32,24 @@ import Testing
 
   @Test(arguments: 0..<4)
   func `random scenarios give the same result with and without a stored history`(part: Int) {
-    var forgetful = 0
+    var historyFreeCount = 0
     for seed in Seeds.part(part, of: 4, outOf: 120) {
       var walk = RandomWalk(seed: seed)
       walk.finish()
-      let page = walk.outcome.scenario
-      var honest = page
-      honest.lines.removeAll {
-        Scenario(configuration: Configuration(), lines: [$0]).needsMemory
+      let scenario = walk.outcome.scenario
+      var historyFree = scenario
+      historyFree.lines.removeAll {
+        Scenario(configuration: Configuration(), lines: [$0]).needsPastRecords
       }
-      for page in [page, honest] {
-        if !page.needsMemory { forgetful += 1 }
-        if PlaybackResult(page, keepingPast: true) != PlaybackResult(page, keepingPast: false) {
-          fail("another story without the past: \(page.text)", seed)
+      for scenario in [scenario, historyFree] {
+        if !scenario.needsPastRecords { historyFreeCount += 1 }
+        if PlaybackResult(scenario, keepingPast: true)
+          != PlaybackResult(scenario, keepingPast: false)
+        {
+          fail("another story without the past: \(scenario.text)", seed)
         }
       }
     }
-    #expect(forgetful > 0 || Seeds.chosen != nil)
+    #expect(historyFreeCount > 0 || Seeds.fromEnvironment != nil)
   }
 }

@@ -5,10 +5,10 @@ import Testing
 
 @Suite struct `A random walk` {
   @Test func `random runs cover the fault kinds and are reproducible from their seed`() {
-    var misconducts: Set<FaultKind> = []
-    var ofClients: Set<String> = []
+    var replicaFaults: Set<FaultKind> = []
+    var clientFaults: Set<String> = []
     var alterations: Set<String> = []
-    var others: Set<String> = []
+    var otherFaults: Set<String> = []
     // Only every fifth seed alters entries inside messages, and a NEW-VIEW's set O is rarely
     // available, so try extra seeds until O has been altered.
     for seed in Array(UInt64(1)...400) + stride(from: 404, to: 30_000, by: 5)
@@ -16,39 +16,41 @@ import Testing
       var walk = RandomWalk(seed: seed)
       walk.injectFaults()
       if seed < 4 {
-        var again = RandomWalk(seed: seed)
-        again.injectFaults()
-        #expect(again.trial.commands == walk.trial.commands, "PBFT_SEED=\(seed)")
+        var repeated = RandomWalk(seed: seed)
+        repeated.injectFaults()
+        #expect(repeated.trial.commands == walk.trial.commands, "PBFT_SEED=\(seed)")
       }
-      #expect(walk.faulty.count <= walk.world.cluster.faultsTolerated, "PBFT_SEED=\(seed)")
+      #expect(
+        walk.byzantineReplicas.count <= walk.world.cluster.faultsTolerated, "PBFT_SEED=\(seed)")
       for command in walk.trial.commands {
         switch command {
-        case .misbehave(_, let misconduct): misconducts.insert(misconduct.kind)
-        case .misbehaveClient(_, let misconduct): ofClients.insert(misconduct.word)
-        case .alter(_, let alteration): alterations.insert(Self.word(alteration))
-        case .twin: others.insert("twin")
-        case .corruptState: others.insert("corrupt")
-        case .restartEmpty: others.insert("amnesia")
-        case .restart: others.insert("restart")
-        case .jitter: others.insert("jitter")
-        case .duplicateLink: others.insert("duplicate")
-        case .timeout: others.insert("timeout")
-        case .lose(let pattern, _) where pattern.only != .everything: others.insert("lose some")
-        case .honestClient: others.insert("honest client")
+        case .misbehave(_, let fault): replicaFaults.insert(fault.kind)
+        case .misbehaveClient(_, let fault): clientFaults.insert(fault.keyword)
+        case .alter(_, let alteration): alterations.insert(Self.keyword(alteration))
+        case .twin: otherFaults.insert("twin")
+        case .corruptState: otherFaults.insert("corrupt")
+        case .restartEmpty: otherFaults.insert("amnesia")
+        case .restart: otherFaults.insert("restart")
+        case .jitter: otherFaults.insert("jitter")
+        case .duplicateLink: otherFaults.insert("duplicate")
+        case .timeout: otherFaults.insert("timeout")
+        case .lose(let pattern, _) where pattern.only != .everything:
+          otherFaults.insert("lose some")
+        case .honestClient: otherFaults.insert("honest client")
         case .forge(let forgery):
-          if case .dataState = forgery.content { others.insert("state") }
-          if case .reply = forgery.content { others.insert("reply") }
+          if case .dataState = forgery.content { otherFaults.insert("state") }
+          if case .reply = forgery.content { otherFaults.insert("reply") }
         default: break
         }
       }
     }
-    #expect(misconducts.count == FaultKind.all(in: .pbft).count)
-    #expect(ofClients == Set(ClientFault.words).subtracting(["bad-mac", "write-as-read"]))
-    #expect(alterations == Set(Alteration.words))
-    #expect(others.count == 11, "\(others.sorted())")
+    #expect(replicaFaults.count == FaultKind.all(in: .pbft).count)
+    #expect(clientFaults == Set(ClientFault.keywords).subtracting(["bad-mac", "write-as-read"]))
+    #expect(alterations == Set(Alteration.keywords))
+    #expect(otherFaults.count == 11, "\(otherFaults.sorted())")
   }
 
-  private static func word(_ alteration: Alteration) -> String {
+  private static func keyword(_ alteration: Alteration) -> String {
     switch alteration {
     case .withheld: "drop"
     case .repeated: "repeat"

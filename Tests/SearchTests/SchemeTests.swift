@@ -4,8 +4,7 @@ import Simulation
 import Testing
 
 @Suite struct `Ed25519 and the ideal signature scheme` {
-  @Test func `both signature schemes give the same events and verification results`()
-  {
+  @Test func `both signature schemes give the same events and verification results`() {
     var samples: [Message.Kind: Message] = [:]
     var rejected = 0
     for seed in UInt64(1)...16 {
@@ -13,12 +12,12 @@ import Testing
       walk.injectFaults()
       var configuration = walk.world.configuration
       configuration.scheme = .ed25519
-      var real = Trial(configuration, keepingTraceEvents: true)
-      for command in walk.trial.commands { real.attempt(command) }
-      let areEqual = real.traceEvents == walk.trial.traceEvents
-      #expect(areEqual && real.world.stateHash == walk.world.stateHash, "seed \(seed)")
-      for case .receive(_, let message, _, _, let finding) in real.traceEvents.map(\.kind) {
-        if finding.rule == .authentic { rejected += 1 }
+      var ed25519Trial = Trial(configuration, keepingTraceEvents: true)
+      for command in walk.trial.commands { ed25519Trial.attempt(command) }
+      let areEqual = ed25519Trial.traceEvents == walk.trial.traceEvents
+      #expect(areEqual && ed25519Trial.world.stateHash == walk.world.stateHash, "seed \(seed)")
+      for case .receive(_, let message, _, _, let result) in ed25519Trial.traceEvents.map(\.kind) {
+        if result.rule == .authentic { rejected += 1 }
         if message.keyEpoch ?? 0 == 0 { samples[message.kind] = message }
       }
     }
@@ -31,9 +30,12 @@ import Testing
   /// corrupted bytes, and after the key of its epoch was erased.
   private func checkVerdicts(on message: Message) {
     let variants = Scheme.allCases.map { scheme in
-      let own = Signer(owner: message.author, seed: 1, scheme: scheme)
-      let other = Signer(owner: .replica(ReplicaID(15)), seed: 1, scheme: scheme)
-      return [own, other, own.corrupting, own.grown(to: 1)].map { message.altered(nil, by: $0) }
+      let authorSigner = Signer(owner: message.author, seed: 1, scheme: scheme)
+      let otherSigner = Signer(owner: .replica(ReplicaID(15)), seed: 1, scheme: scheme)
+      return [
+        authorSigner, otherSigner, authorSigner.withCorruptSignatures,
+        authorSigner.advanced(toEpoch: 1),
+      ].map { message.altered(nil, by: $0) }
     }
     let outlivesEpochs = [.request, .status, .fetch, .data, .epoch].contains(message.kind)
     let expected = [true, false, false, outlivesEpochs]

@@ -6,7 +6,7 @@ import Simulation
 import Testing
 
 /// Plays the scenario `lines` in a cluster with ideal signatures and returns the history.
-func played(_ settings: String, _ lines: String...) throws -> History {
+func playScenario(_ settings: String, _ lines: String...) throws -> History {
   let text = (["world scheme=ideal \(settings)", "expect not violated"] + lines).joined(
     separator: "\n")
   var player = ScenarioPlayer(try Scenario(parsing: text))
@@ -23,7 +23,7 @@ extension World {
   /// Runs an attack search from this state to completion.
   func search(
     _ goal: String = "violated agreement", byzantine: Int? = nil, moves: Int? = nil,
-    plans: Int = 50_000, seed: UInt64 = 1, shard: Shard = .whole, jobs: Int = 1
+    plans: Int = 50_000, seed: UInt64 = 1, shard: Shard = .wholeSearch, jobs: Int = 1
   ) throws -> AttackSearch {
     var search = try AttackSearch(
       for: condition(goal), from: self,
@@ -36,14 +36,14 @@ extension World {
   /// replicas.
   @discardableResult
   func expectReplays(_ attack: Attack) throws -> Int {
-    var (world, mostFaulty) = (self, faultCount)
+    var (world, peakFaultCount) = (self, faultCount)
     for command in attack.commands {
       _ = try world.perform(command)
-      mostFaulty = max(mostFaulty, world.faultCount)
+      peakFaultCount = max(peakFaultCount, world.faultCount)
       // Every command can be written to a file.
       #expect(try Command(parsing: command.text, in: Vocabulary(configuration)) == command)
     }
     #expect(world.holds(attack.goal))
-    return mostFaulty
+    return peakFaultCount
   }
 }

@@ -6,11 +6,13 @@ internal import Testing
 /// Setting `PBFT_SEED` restricts the tests to that one seed.
 public enum Seeds {
   /// The seed in the `PBFT_SEED` environment variable, or nil if there is none.
-  public static let chosen = ProcessInfo.processInfo.environment["PBFT_SEED"].flatMap { UInt64($0) }
+  public static let fromEnvironment = ProcessInfo.processInfo.environment["PBFT_SEED"].flatMap {
+    UInt64($0)
+  }
 
   /// Splits the seeds `1...count` into `parts` groups for parallel tests, and returns group `part`.
   public static func part(_ part: Int, of parts: Int, outOf count: Int) -> [UInt64] {
-    if let chosen { return part == 0 ? [chosen] : [] }
+    if let fromEnvironment { return part == 0 ? [fromEnvironment] : [] }
     return stride(from: part, to: count, by: parts).map { UInt64($0) + 1 }
   }
 }
@@ -24,6 +26,6 @@ public struct RunFailed: Error, CustomStringConvertible {
 }
 
 /// Records a test failure whose message includes the seed.
-public func fail(_ complaint: String, _ seed: UInt64) {
-  Issue.record(RunFailed(description: "PBFT_SEED=\(seed): \(complaint)"))
+public func fail(_ message: String, _ seed: UInt64) {
+  Issue.record(RunFailed(description: "PBFT_SEED=\(seed): \(message)"))
 }

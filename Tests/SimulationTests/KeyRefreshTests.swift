@@ -29,7 +29,9 @@ import Testing
 
   private let write = Command.request(alice, .append(key: "x", value: "a"))
 
-  @Test mutating func `replicas refresh their keys ten seconds after first use and then stay idle`() throws {
+  @Test mutating func `replicas refresh their keys ten seconds after first use and then stay idle`()
+    throws
+  {
     try perform(.run(.seconds(30)), write, .run(.seconds(9)))
     #expect(counters == [0, 0, 0, 0])
     try perform(.run(.seconds(60)))
@@ -47,7 +49,10 @@ import Testing
     #expect(history.world.replicas.allSatisfy { $0.view == v0 })
   }
 
-  @Test mutating func `a restarted replica continues its key counter and learns the keys that it missed`() throws {
+  @Test
+  mutating func `a restarted replica continues its key counter and learns the keys that it missed`()
+    throws
+  {
     try perform(
       .fire(.replica(r3), .keyRefresh), .run(.seconds(1)), .crash(r3), write, .run(.seconds(15)),
       .restart(r3), .run(.seconds(5)))

@@ -43,7 +43,7 @@ func describe(_ input: Input) -> String {
 /// Reports the time to draw a frame, and to send it when a few cells or all cells have changed.
 func benchmark(_ console: inout Console) -> QuitReason? {
   let size = console.size
-  func picture(_ step: Int) -> CellBuffer {
+  func frame(_ step: Int) -> CellBuffer {
     var buffer = CellBuffer(size: size)
     for x in stride(from: 0, to: size.columns, by: 40) {
       buffer.box(
@@ -59,19 +59,19 @@ func benchmark(_ console: inout Console) -> QuitReason? {
   }
   let clock = ContinuousClock()
   var timings: [(String, [Duration])] = [("drawn", []), ("sent", []), ("all sent", [])]
-  let still = Theme(name: "other", indexed256: [TextAttributes(.index(16), on: .index(231))])
+  let plainTheme = Theme(name: "other", indexed256: [TextAttributes(.index(16), on: .index(231))])
   for step in 0..<200 {
     var buffer = CellBuffer(size: size)
-    timings[0].1.append(clock.measure { buffer = picture(step) })
+    timings[0].1.append(clock.measure { buffer = frame(step) })
     timings[1].1.append(clock.measure { console.present(buffer, theme: rainbow) })
   }
   for step in 0..<200 {
-    let buffer = picture(step)
+    let buffer = frame(step)
     timings[2].1.append(
-      clock.measure { console.present(buffer, theme: step % 2 == 0 ? still : rainbow) })
+      clock.measure { console.present(buffer, theme: step % 2 == 0 ? plainTheme : rainbow) })
   }
-  for (name, all) in timings {
-    report("\(name): median \(all.sorted()[100]), worst \(all.max() ?? .zero)\n")
+  for (name, samples) in timings {
+    report("\(name): median \(samples.sorted()[100]), worst \(samples.max() ?? .zero)\n")
   }
   return nil
 }

@@ -33,25 +33,25 @@ func start() throws(ConsoleError) {
 /// Returns the reason if a signal ended the loop, or nil if the user pressed q.
 func run(_ console: inout Console) -> QuitReason? {
   var log: [String] = []
-  var isDeaf = false
+  var isHung = false
   while true {
-    let picture = draw(
+    let frame = draw(
       size: console.size, glyphs: console.glyphs, about: "\(console.depth)", log: log)
-    console.present(picture, theme: rainbow)
+    console.present(frame, theme: rainbow)
     // Simulate a hung program that ignores all input.
-    while isDeaf { _ = usleep(1000) }
+    while isHung { _ = usleep(1000) }
     for input in console.wait() {
       switch input {
       case .quit(let reason):
         record("quit \(reason)")
         return reason
       case .key(.character("q")): return nil
-      case .key(.character("H")): isDeaf = true
+      case .key(.character("H")): isHung = true
       case .key(.character("m")): console.setMouse(false)
       case .key(.character("M")): console.setMouse(true)
       case .key(.control("l")): console.redraw()
       case .key(.character("t")): log.append("waited \(console.wait(milliseconds: 50))")
-      case .key(.character(let letter)) where letter.isUppercase: fall(letter)
+      case .key(.character(let letter)) where letter.isUppercase: simulateFailure(letter)
       default: break
       }
       log.append(describe(input))
@@ -61,12 +61,12 @@ func run(_ console: inout Console) -> QuitReason? {
 }
 
 /// Crashes, exits or prints a warning, depending on `letter`.
-func fall(_ letter: Character) {
+func simulateFailure(_ letter: Character) {
   switch letter {
   case "F": fatalError("the probe fell over")
   case "T": report("\(Int.max - options.count + Int(getpid()))")
   case "S": UnsafeMutablePointer<Int>(bitPattern: 8)?.pointee = 1
-  case "O": _ = endless(0)
+  case "O": _ = overflowStack(0)
   case "A": abort()
   case "E": exit(3)
   case "W": report("a warning\n")
@@ -74,12 +74,12 @@ func fall(_ letter: Character) {
   }
 }
 
-func endless(_ depth: Int) -> Int { depth < 0 ? 0 : endless(depth + 1) + depth }
+func overflowStack(_ depth: Int) -> Int { depth < 0 ? 0 : overflowStack(depth + 1) + depth }
 
 /// Appends a line to the file named by `--record`, for tests that cannot read the screen.
 func record(_ line: String) {
-  guard let place = CommandLine.arguments.firstIndex(of: "--record") else { return }
-  let file = open(CommandLine.arguments[place + 1], O_WRONLY | O_CREAT | O_APPEND, 0o600)
+  guard let index = CommandLine.arguments.firstIndex(of: "--record") else { return }
+  let file = open(CommandLine.arguments[index + 1], O_WRONLY | O_CREAT | O_APPEND, 0o600)
   (line + "\n").withCString { _ = write(file, $0, strlen($0)) }
   close(file)
 }

@@ -5,7 +5,7 @@ import TmuxSupport
 extension RealTerminal {
   @Suite struct `Errors when opening the console` {
     @Test(arguments: [
-      ("-u TERM", ConsoleError.noName), ("TERM=", .noName),
+      ("-u TERM", ConsoleError.termNotSet), ("TERM=", .termNotSet),
       ("TERM=nonsense", .unknownName("nonsense")), ("TERM=dumb", .dumb("dumb")),
     ])
     func `an unusable TERM gives an error and leaves the terminal modes unchanged`(
@@ -15,10 +15,10 @@ extension RealTerminal {
       try await terminal.shows("$")
       let modes = try terminal.modes()
 
-      try terminal.runProbe(before: "env \(environment)")
+      try terminal.runProbe(prefix: "env \(environment)")
 
       try await terminal.shows("probe: \(error)\n$")
-      try await terminal.leftWith(1)
+      try await terminal.expectExit(status: 1)
       #expect(try terminal.modes() == modes)
     }
 
@@ -26,7 +26,7 @@ extension RealTerminal {
     func `starting without a controlling terminal gives an error`() async throws {
       let terminal = try Tmux()
 
-      try terminal.runProbe(before: "setsid -w")
+      try terminal.runProbe(prefix: "setsid -w")
 
       try await terminal.shows("probe: \(ConsoleError.noTerminal)\n$")
     }

@@ -36,17 +36,17 @@ extension RealTerminal {
       ("TERM=vt100", "none", "[1m"),
     ])
     func `colour sequences match the terminal's colour depth`(
-      environment: String, depth: String, sequence: String
+      environment: String, depth: String, escapeSequence: String
     ) async throws {
       let terminal = try await Probe.started(environment: environment)
 
       let screen = try terminal.colouredScreen()
 
       #expect(screen.contains(depth))
-      #expect(screen.contains(sequence))
+      #expect(screen.contains(escapeSequence))
     }
 
-    @Test(.enabled(if: Tmux.canDescribeTerminals))
+    @Test(.enabled(if: Tmux.canCompileTerminfo))
     func `a direct-colour terminal receives palette colours as RGB values`() async throws {
       let folder = FileManager.default.temporaryDirectory.appendingPathComponent(UUID().uuidString)
       try FileManager.default.createDirectory(at: folder, withIntermediateDirectories: true)
@@ -79,14 +79,15 @@ extension RealTerminal {
       try terminal.runProbe("--no-colour")
       try await terminal.shows("probe 80x24")
       try terminal.press("q")
-      try await terminal.leftWith(0)
+      try await terminal.expectExit(status: 0)
 
       let bytes = try String(decoding: Data(contentsOf: recording), as: UTF8.self)
       #expect(bytes.contains("\u{1B}[1m") || bytes.contains(";1m"))
       #expect(!bytes.contains(#/\x1B\[([0-9;]*;)?[34][0-9](;[0-9;]*)?m/#))
     }
 
-    @Test func `the screen size comes from the terminal, not from LINES and COLUMNS`() async throws {
+    @Test func `the screen size comes from the terminal, not from LINES and COLUMNS`() async throws
+    {
       _ = try await Probe.started(columns: 70, rows: 20, environment: "LINES=30 COLUMNS=90")
     }
 
@@ -119,14 +120,14 @@ extension RealTerminal {
       @Test func `an idle program never wakes up`() async throws {
         let terminal = try await Probe.started()
         let process = try #require(try terminal.probeID())
-        func switches() throws -> String {
+        func contextSwitches() throws -> String {
           try Tmux.shell("grep ctxt_switches /proc/\(process)/status")
         }
 
-        let before = try switches()
+        let before = try contextSwitches()
         try await Task.sleep(for: .milliseconds(500))
 
-        #expect(try switches() == before)
+        #expect(try contextSwitches() == before)
       }
     #endif
   }
@@ -134,5 +135,5 @@ extension RealTerminal {
 
 extension Tmux {
   /// Whether `tic` is installed, so that a test can compile its own terminfo entry.
-  static let canDescribeTerminals = (try? shell("command -v tic")) != nil
+  static let canCompileTerminfo = (try? shell("command -v tic")) != nil
 }

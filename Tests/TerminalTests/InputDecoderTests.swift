@@ -4,33 +4,33 @@ import Testing
 @testable import Terminal
 
 @Suite struct `Decoding terminal input` {
-  private static let right: [UInt8] = [27, 91, 67]
+  private static let rightArrow: [UInt8] = [27, 91, 67]
 
   /// Returns the inputs decoded from `pieces`, letting any unfinished escape sequence time out
   /// after each piece.
   private func inputs(_ pieces: [UInt8]..., isLatin1: Bool = false) -> [Input] {
     var decoder = InputDecoder(isLatin1: isLatin1)
     for piece in pieces {
-      decoder.take(piece)
-      if decoder.sequenceTimeout != nil { decoder.pause() }
+      decoder.feed(piece)
+      if decoder.sequenceTimeout != nil { decoder.handleTimeout() }
     }
-    return decoder.take()
+    return decoder.takeInputs()
   }
 
   @Test func `a burst of inputs can be read in order in batches of limited size`() {
     var decoder = InputDecoder()
-    decoder.take(Array("abcde".utf8))
-    var taken: [[Input]] = []
-    while decoder.hasInputs { taken.append(decoder.take(most: 2)) }
-    #expect(taken == [["a", "b"], ["c", "d"], ["e"]].map { $0.map { .key(.character($0)) } })
+    decoder.feed(Array("abcde".utf8))
+    var batches: [[Input]] = []
+    while decoder.hasInputs { batches.append(decoder.takeInputs(limit: 2)) }
+    #expect(batches == [["a", "b"], ["c", "d"], ["e"]].map { $0.map { .key(.character($0)) } })
   }
 
   @Test(arguments: [false, true])
   func `the right arrow key is decoded after any two preceding bytes`(isLatin1: Bool) {
     for first in UInt8.min...UInt8.max {
       for second in UInt8.min...UInt8.max {
-        let together = inputs([first, second] + Self.right, isLatin1: isLatin1)
-        let apart = inputs([first], [second], Self.right, isLatin1: isLatin1)
+        let together = inputs([first, second] + Self.rightArrow, isLatin1: isLatin1)
+        let apart = inputs([first], [second], Self.rightArrow, isLatin1: isLatin1)
         // Some terminals send Alt-Right as Esc followed by Right, which decodes as those two keys.
         #expect(together.last == .key(.right), "\(first) \(second)")
         #expect(apart.last == .key(.right), "\(first), \(second)")
@@ -42,9 +42,11 @@ import Testing
   @Test(arguments: ["é", "节", "😀", "R"])
   func `a UTF-8 character is decoded wherever its bytes are split`(letter: Character) {
     let bytes = Array(String(letter).utf8)
-    for cut in 0...bytes.count {
+    for splitIndex in 0...bytes.count {
       #expect(
-        inputs(Array(bytes[..<cut]), Array(bytes[cut...])) == [.key(.character(letter))])
+        inputs(Array(bytes[..<splitIndex]), Array(bytes[splitIndex...])) == [
+          .key(.character(letter))
+        ])
     }
   }
 
@@ -61,14 +63,14 @@ import Testing
     "\u{1B}Xstring\u{1B}\\", "\u{1B}[?62;1;4c", "\u{1B}[24;80R", "\u{1B}[?2026;2$y",
     "\u{1B}[I", "\u{1B}[O", "\u{1B}[8;24;80t", "\u{1B}[27;5;113~", "\u{1B}[113;5u",
   ])
-  func `terminal replies are not decoded as keys, wherever they are split`(answer: String) {
-    let bytes = Array(answer.utf8)
-    for cut in 2...bytes.count {
+  func `terminal replies are not decoded as keys, wherever they are split`(reply: String) {
+    let bytes = Array(reply.utf8)
+    for splitIndex in 2...bytes.count {
       var decoder = InputDecoder()
-      decoder.take(bytes[..<cut])
-      decoder.take(bytes[cut...])
-      decoder.take("q".utf8)
-      #expect(decoder.take() == [.key(.character("q"))], "cut after \(cut)")
+      decoder.feed(bytes[..<splitIndex])
+      decoder.feed(bytes[splitIndex...])
+      decoder.feed("q".utf8)
+      #expect(decoder.takeInputs() == [.key(.character("q"))], "cut after \(splitIndex)")
     }
   }
 
@@ -82,17 +84,17 @@ import Testing
   ) {
     for end in ["\u{7}", "\u{1B}\\"] {
       let bytes = Array("a\u{1B}]11;\(colour)\(end)q".utf8)
-      for cut in 0...bytes.count {
+      for splitIndex in 0...bytes.count {
         var decoder = InputDecoder()
-        decoder.awaitsAnswer = true
-        decoder.take(bytes[..<cut])
+        decoder.awaitsReply = true
+        decoder.feed(bytes[..<splitIndex])
         // A short delay at any point must not make the decoder abandon the reply.
-        if let patience = decoder.sequenceTimeout { #expect(patience >= .milliseconds(500)) }
-        decoder.take(bytes[cut...])
+        if let timeout = decoder.sequenceTimeout { #expect(timeout >= .milliseconds(500)) }
+        decoder.feed(bytes[splitIndex...])
         #expect(
-          decoder.take() == [
+          decoder.takeInputs() == [
             .key(.character("a")), .background(isLight: isLight), .key(.character("q")),
-          ], "cut after \(cut)")
+          ], "cut after \(splitIndex)")
       }
     }
   }
@@ -101,27 +103,27 @@ import Testing
     "]11;rgb:ffff/ffff", "]11;rgb:ffff/ffff/ffff/ffff", "]11;rgb:fffff/0/0", "]11;rgb:xx/00/00",
     "]11;rgb:", "]11;?", "]111;rgb:f/f/f", "]11;white", "P11;rgb:f/f/f", "]11;rgb:f/f/-f",
   ])
-  func `a malformed background-colour reply produces no input`(answer: String) {
-    #expect(inputs(Array("\u{1B}\(answer)\u{7}".utf8)).isEmpty)
+  func `a malformed background-colour reply produces no input`(reply: String) {
+    #expect(inputs(Array("\u{1B}\(reply)\u{7}".utf8)).isEmpty)
   }
 
   @Test func `a truncated terminal reply is dropped without swallowing the next key`() {
-    let answer = Array("\u{1B}]11;rgb:ffff/ffff/ffff\u{1B}\\".utf8)
-    for cut in 2..<answer.count - 1 {
+    let reply = Array("\u{1B}]11;rgb:ffff/ffff/ffff\u{1B}\\".utf8)
+    for splitIndex in 2..<reply.count - 1 {
       var decoder = InputDecoder()
-      decoder.take(answer[..<cut])
-      decoder.take(Self.right)
-      #expect(decoder.take() == [.key(.right)], "cut after \(cut)")
-      #expect(inputs(Array(answer[..<cut]), Array("q".utf8)) == [.key(.character("q"))])
+      decoder.feed(reply[..<splitIndex])
+      decoder.feed(Self.rightArrow)
+      #expect(decoder.takeInputs() == [.key(.right)], "cut after \(splitIndex)")
+      #expect(inputs(Array(reply[..<splitIndex]), Array("q".utf8)) == [.key(.character("q"))])
     }
   }
 
   @Test func `the background colour can be read ahead of keys that arrived earlier`() {
     var decoder = InputDecoder()
-    decoder.take("ab\u{1B}]11;rgb:f/f/f\u{7}c".utf8)
+    decoder.feed("ab\u{1B}]11;rgb:f/f/f\u{7}c".utf8)
     #expect(decoder.takeBackground() == .background(isLight: true))
     #expect(decoder.takeBackground() == nil)
-    #expect(decoder.take() == ["a", "b", "c"].map { .key(.character($0)) })
+    #expect(decoder.takeInputs() == ["a", "b", "c"].map { .key(.character($0)) })
   }
 
   @Test func `an unterminated terminal reply does not swallow later input`() {
@@ -129,36 +131,38 @@ import Testing
     let endless = [UInt8](repeating: UInt8(ascii: "1"), count: 100_000)
     for start in ["\u{1B}]", "\u{1B}["] {
       var decoder = InputDecoder()
-      decoder.take(Array(start.utf8) + endless)
-      #expect(decoder.take().allSatisfy { $0 == .key(.character("1")) })
+      decoder.feed(Array(start.utf8) + endless)
+      #expect(decoder.takeInputs().allSatisfy { $0 == .key(.character("1")) })
       #expect(decoder.sequenceTimeout == nil)
     }
   }
 
   @Test func `a burst of a thousand mouse events is decoded completely and in order`() {
-    let places = (1...1_000).map { Position(x: $0 % 300, y: $0 / 7) }
-    let reports = places.map { "\u{1B}[<\([0, 1, 2, 64, 65][$0.x % 5]);\($0.x + 1);\($0.y + 1)M" }
+    let positions = (1...1_000).map { Position(x: $0 % 300, y: $0 / 7) }
+    let reports = positions.map {
+      "\u{1B}[<\([0, 1, 2, 64, 65][$0.x % 5]);\($0.x + 1);\($0.y + 1)M"
+    }
     var decoder = InputDecoder()
 
-    decoder.take(reports.joined().utf8)
+    decoder.feed(reports.joined().utf8)
 
     let buttons: [Mouse.Button] = [.left, .middle, .right, .wheelUp, .wheelDown]
-    #expect(decoder.take() == places.map { .mouse(Mouse(buttons[$0.x % 5], at: $0)) })
+    #expect(decoder.takeInputs() == positions.map { .mouse(Mouse(buttons[$0.x % 5], at: $0)) })
   }
 
   @Test func `a bracketed paste decodes as text, wherever it is split`() {
     let bytes = Array("\u{1B}[200~quit\r节 \u{1B}[A1\u{1B}[201~q".utf8)
-    for cut in 0...bytes.count {
+    for splitIndex in 0...bytes.count {
       var decoder = InputDecoder()
-      decoder.take(bytes[..<cut])
-      decoder.take(bytes[cut...])
-      #expect(decoder.take() == [.paste("quit\n节 1"), .key(.character("q"))])
+      decoder.feed(bytes[..<splitIndex])
+      decoder.feed(bytes[splitIndex...])
+      #expect(decoder.takeInputs() == [.paste("quit\n节 1"), .key(.character("q"))])
     }
     // The same timeout applies wherever a paste stalls, even inside its end marker.
-    for cut in 6..<(bytes.count - 1) {
+    for splitIndex in 6..<(bytes.count - 1) {
       var decoder = InputDecoder()
-      decoder.take(bytes[..<cut])
-      #expect(decoder.sequenceTimeout == .seconds(10), "cut after \(cut)")
+      decoder.feed(bytes[..<splitIndex])
+      #expect(decoder.sequenceTimeout == .seconds(10), "cut after \(splitIndex)")
     }
     #expect(
       inputs(Array("\u{1B}[200~never ended".utf8), Array("q".utf8)) == [

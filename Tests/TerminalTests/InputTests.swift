@@ -12,7 +12,9 @@ extension RealTerminal {
       ("Enter", "key enter"), ("Escape", "key escape"), ("C-l", #"key control("l")"#),
       ("C-a", #"key control("a")"#), (".", "key ."),
     ])
-    func `each key press is decoded as the corresponding key`(key: String, input: String) async throws {
+    func `each key press is decoded as the corresponding key`(key: String, input: String)
+      async throws
+    {
       let terminal = try await Probe.started()
 
       try terminal.press(key)
@@ -70,7 +72,9 @@ extension RealTerminal {
       ),
       ("64;10;10M", "wheelUp press at 9,9"), ("65;300;10M", "wheelDown press at 299,9"),
     ])
-    func `a mouse report is decoded with its button, action and position`(report: String, input: String) async throws {
+    func `a mouse report is decoded with its button, action and position`(
+      report: String, input: String
+    ) async throws {
       let terminal = try await Probe.started()
 
       try terminal.send("\u{1B}[<\(report)")
@@ -90,16 +94,16 @@ extension RealTerminal {
 
     @Test func `mouse reporting can be turned off and on again`() async throws {
       let terminal = try await Probe.started()
-      func mouse() throws -> String { try terminal.value("#{mouse_any_flag}") }
-      #expect(try mouse() == "1")
+      func mouseFlag() throws -> String { try terminal.value("#{mouse_any_flag}") }
+      #expect(try mouseFlag() == "1")
       // The terminal reports motions only while a button is held.
       #expect(try terminal.value("#{mouse_button_flag}#{mouse_all_flag}") == "10")
 
       try terminal.press("m")
-      try await terminal.eventually("the mouse is free", mouse) { $0 == "0" }
+      try await terminal.eventually("the mouse is free", mouseFlag) { $0 == "0" }
 
       try terminal.press("M")
-      try await terminal.eventually("the mouse is taken", mouse) { $0 == "1" }
+      try await terminal.eventually("the mouse is taken", mouseFlag) { $0 == "1" }
     }
 
     @Test func `a wait that times out returns a tick`() async throws {

@@ -4,7 +4,7 @@ import TmuxSupport
 
 /// The files of `CTerminal` form layers, in the order in which `internal.h` lists them.
 @Suite struct LayeringTests {
-  let folder = checkedOut("Sources/CTerminal")
+  let folder = repositoryPath("Sources/CTerminal")
 
   func lines(of file: String) throws -> [Substring] {
     try String(contentsOfFile: "\(folder)/\(file)", encoding: .utf8).split(separator: "\n")

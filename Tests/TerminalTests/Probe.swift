@@ -17,12 +17,14 @@ enum Probe {
 
 extension Tmux {
   /// Types a command line that starts the probe.
-  func runProbe(_ options: String = "", before: String = "") throws {
-    try run("clear; \(before) '\(Probe.path)' \(options)")
+  func runProbe(_ options: String = "", prefix: String = "") throws {
+    try run("clear; \(prefix) '\(Probe.path)' \(options)")
   }
 
   /// Waits until the probe program has exited, and checks its exit status.
-  func leftWith(_ status: Int) async throws { try await left("TerminalProbe", with: status) }
+  func expectExit(status: Int) async throws {
+    try await expectExit(of: "TerminalProbe", status: status)
+  }
 
   /// Returns the probe program's process ID, or nil if it is not running.
   func probeID() throws -> Int32? { try processID(of: "TerminalProbe") }

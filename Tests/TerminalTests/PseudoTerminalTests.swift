@@ -11,21 +11,21 @@
     @Suite struct `A raw pseudo-terminal` {
       /// The bytes that the probe program or the terminal driver treats as commands, such as quit
       /// or suspend.
-      private static let orders = Set([3, 26, 28] + Array("qmMtAEFHOSTWX".utf8))
+      private static let commandBytes = Set([3, 26, 28] + Array("qmMtAEFHOSTWX".utf8))
 
       @Test(arguments: ["C.UTF-8", "C"])
       func `input recovers after any byte, alone or following a partial UTF-8 character`(
         locale: String
       ) throws {
         let probe = try HeadlessProbe(locale: locale)
-        for byte in UInt8.min...UInt8.max where !Self.orders.contains(byte) {
-          for first: [UInt8] in [[], [0xC3], [0xE4, 0xB8]] {
-            probe.terminal.send(first)
+        for byte in UInt8.min...UInt8.max where !Self.commandBytes.contains(byte) {
+          for prefix: [UInt8] in [[], [0xC3], [0xE4, 0xB8]] {
+            probe.terminal.send(prefix)
             probe.terminal.read(for: .milliseconds(1))
             probe.terminal.send([byte])
             probe.terminal.read(for: .milliseconds(1))
             probe.terminal.type("\u{1B}[C")
-            try probe.records("key right", for: "\(first) \(byte)")
+            try probe.waitForRecord("key right", after: "\(prefix) \(byte)")
           }
         }
       }
@@ -39,7 +39,7 @@
         try Tmux.shell("localedef -i POSIX -f ISO-8859-1 '\(folder)/latin1' 2> /dev/null || true")
         let probe = try HeadlessProbe(locale: "latin1", ["LOCPATH": folder])
         probe.terminal.send([0xE9])
-        try probe.records("key é", for: "the byte E9")
+        try probe.waitForRecord("key é", after: "the byte E9")
       }
 
       @Test func `the program survives window sizes from 0 to 65,535`() throws {
@@ -54,7 +54,7 @@
           probe.terminal.read(for: .milliseconds(1))
         }
         probe.resize(80, 24)
-        try probe.records("resize 80x24", for: "the last size")
+        try probe.waitForRecord("resize 80x24", after: "the last size")
       }
 
       @Test(arguments: [SIGTERM, SIGINT, SIGUSR1])
@@ -65,7 +65,7 @@
 
         kill(probe.terminal.process, signal)
 
-        #expect(probe.terminal.ended(within: Tmux.patience) == signal)
+        #expect(probe.terminal.terminatingSignal(within: Tmux.timeout) == signal)
       }
     }
   }
@@ -74,7 +74,7 @@
   private final class HeadlessProbe {
     let terminal: PseudoTerminal
     private let folder: URL
-    private var known = 0
+    private var bytesSeen = 0
 
     init(locale: String = "C.UTF-8", _ environment: [String: String] = [:]) throws {
       folder = FileManager.default.temporaryDirectory.appendingPathComponent(UUID().uuidString)
@@ -83,7 +83,7 @@
         PseudoTerminal(
           ["--record", folder.path + "/record"], of: Probe.path, columns: 80, rows: 24,
           state: folder.path, environment: environment.merging(["LC_ALL": locale]) { $1 }))
-      #expect(terminal.read(for: Tmux.patience, until: "probe 80x24"))
+      #expect(terminal.read(for: Tmux.timeout, until: "probe 80x24"))
     }
 
     deinit { try? FileManager.default.removeItem(at: folder) }
@@ -94,23 +94,23 @@
     }
 
     /// Waits until the probe's input log has grown and ends with `line`.
-    func records(_ line: String, for what: String) throws {
-      let deadline = ContinuousClock.now + Tmux.patience
+    func waitForRecord(_ line: String, after context: String) throws {
+      let deadline = ContinuousClock.now + Tmux.timeout
       while ContinuousClock.now < deadline {
         let record = (try? String(contentsOfFile: folder.path + "/record", encoding: .utf8)) ?? ""
-        if record.utf8.count > known, record.hasSuffix(line + "\n") {
-          known = record.utf8.count
+        if record.utf8.count > bytesSeen, record.hasSuffix(line + "\n") {
+          bytesSeen = record.utf8.count
           return
         }
         terminal.read(for: .milliseconds(1))
       }
-      throw Tmux.TimeoutError(expected: "\(line) is understood after \(what)", found: "nothing")
+      throw Tmux.TimeoutError(expected: "\(line) is understood after \(context)", found: "nothing")
     }
   }
 
   extension PseudoTerminal {
     /// Returns the signal that ended the program, or nil if it is still running after `time`.
-    fileprivate func ended(within time: Duration) -> Int32? {
+    fileprivate func terminatingSignal(within time: Duration) -> Int32? {
       let deadline = ContinuousClock.now + time
       while ContinuousClock.now < deadline {
         var status: Int32 = 0

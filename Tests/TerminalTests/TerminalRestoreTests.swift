@@ -5,7 +5,7 @@ extension RealTerminal {
   @Suite struct `Restoring the terminal on exit` {
     /// A test case: the key that ends the program, the expected exit status, and the message
     /// expected on screen.
-    struct Way: CustomTestStringConvertible, Sendable {
+    struct ExitCase: CustomTestStringConvertible, Sendable {
       let keys: String
       let status: Int
       var message = ""
@@ -13,19 +13,21 @@ extension RealTerminal {
     }
 
     @Test(arguments: [
-      Way(keys: "q", status: 0),
-      Way(keys: "E", status: 3),
-      Way(keys: "C-c", status: 130, message: "saved on interrupt"),
-      Way(keys: "C-\\", status: 131, message: "saved on quit"),
-      Way(keys: "F", status: crash, message: "Fatal error: the probe fell over"),
-      Way(keys: "T", status: crash),
-      Way(keys: "S", status: 139),
-      Way(keys: "O", status: 139),
-      Way(keys: "A", status: 134),
+      ExitCase(keys: "q", status: 0),
+      ExitCase(keys: "E", status: 3),
+      ExitCase(keys: "C-c", status: 130, message: "saved on interrupt"),
+      ExitCase(keys: "C-\\", status: 131, message: "saved on quit"),
+      ExitCase(keys: "F", status: trapStatus, message: "Fatal error: the probe fell over"),
+      ExitCase(keys: "T", status: trapStatus),
+      ExitCase(keys: "S", status: 139),
+      ExitCase(keys: "O", status: 139),
+      ExitCase(keys: "A", status: 134),
     ])
-    func `the terminal is restored after a key makes the program exit or crash`(way: Way) async throws {
-      try await leave(status: way.status, message: way.message) { terminal in
-        try terminal.press(way.keys)
+    func `the terminal is restored after a key makes the program exit or crash`(exitCase: ExitCase)
+      async throws
+    {
+      try await expectRestored(status: exitCase.status, message: exitCase.message) { terminal in
+        try terminal.press(exitCase.keys)
       }
     }
 
@@ -42,7 +44,7 @@ extension RealTerminal {
     func `the terminal is restored after a signal ends the program`(
       signal: String, status: Int, message: String
     ) async throws {
-      try await leave(status: status, message: message) { terminal in
+      try await expectRestored(status: status, message: message) { terminal in
         let process = try #require(try terminal.probeID())
         try Tmux.shell("kill -\(signal) \(process)")
       }
@@ -52,8 +54,8 @@ extension RealTerminal {
     func `the terminal is restored after a crash signal with Swift backtraces enabled`(
       signal: String, status: Int
     ) async throws {
-      let before = "SWIFT_BACKTRACE=enable=yes,interactive=no"
-      try await leave(status: status, message: "", before: before) { terminal in
+      let prefix = "SWIFT_BACKTRACE=enable=yes,interactive=no"
+      try await expectRestored(status: status, message: "", prefix: prefix) { terminal in
         let process = try #require(try terminal.probeID())
         try Tmux.shell("kill -\(signal) \(process)")
       }
@@ -61,26 +63,26 @@ extension RealTerminal {
 
     /// The exit status after a Swift trap, which raises SIGILL on Intel and SIGTRAP on ARM.
     #if arch(x86_64)
-      static let crash = 132
+      static let trapStatus = 132
     #else
-      static let crash = 133
+      static let trapStatus = 133
     #endif
 
-    private func leave(
-      status: Int, message: String, before: String = "", by leaving: (Tmux) throws -> Void
+    private func expectRestored(
+      status: Int, message: String, prefix: String = "", after endProgram: (Tmux) throws -> Void
     ) async throws {
       let terminal = try Tmux()
       try await terminal.shows("$")
       let modes = try terminal.modes()
       let lineModes = try terminal.lineModes()
       // On some systems a core dump would be written for each crash.
-      try terminal.runProbe(before: "ulimit -c 0; \(before)")
+      try terminal.runProbe(prefix: "ulimit -c 0; \(prefix)")
       try await terminal.shows("probe 80x24")
       #expect(try terminal.modes().hasPrefix("alternate 1 cursor 0 mouse 1"))
 
-      try leaving(terminal)
+      try endProgram(terminal)
 
-      try await terminal.leftWith(status)
+      try await terminal.expectExit(status: status)
       #expect(try message.isEmpty || terminal.screen().contains(message))
       try await terminal.eventually("its modes are as before", terminal.modes) { $0 == modes }
       try await terminal.eventually("its line is as before", terminal.lineModes) {
@@ -111,28 +113,28 @@ extension RealTerminal {
     }
 
     /// The catchable signals that terminate a process by default, and two crash signals.
-    static let ends = [
+    static let terminatingSignals = [
       "HUP", "INT", "QUIT", "USR1", "USR2", "PIPE", "ALRM", "TERM", "XCPU", "XFSZ", "VTALRM",
       "PROF", "SYS", "SEGV", "ABRT",
     ]
 
     /// The program is suspended either by Ctrl-Z, which restores the terminal first, or by SIGSTOP,
     /// which cannot.
-    @Test(arguments: ends, ["C-z", "STOP"])
+    @Test(arguments: terminatingSignals, ["C-z", "STOP"])
     func `a signal ends a background program and leaves the terminal restored`(
-      signal: String, stop: String
+      signal: String, suspendMethod: String
     ) async throws {
       let terminal = try Tmux()
       try await terminal.shows("$")
       let (modes, lineModes) = (try terminal.modes(), try terminal.lineModes())
-      try terminal.runProbe(before: "ulimit -c 0;")
+      try terminal.runProbe(prefix: "ulimit -c 0;")
       try await terminal.shows("probe 80x24")
       let process = try #require(try terminal.probeID())
 
-      if stop == "STOP" {
+      if suspendMethod == "STOP" {
         try Tmux.shell("kill -STOP \(process)")
       } else {
-        try terminal.press(stop)
+        try terminal.press(suspendMethod)
       }
       try await terminal.eventually("the shell is back", terminal.modes) {
         !$0.hasSuffix("TerminalProbe")
@@ -154,7 +156,9 @@ extension RealTerminal {
       }
     }
 
-    @Test func `a program resumed in the background waits until it is in the foreground`() async throws {
+    @Test func `a program resumed in the background waits until it is in the foreground`()
+      async throws
+    {
       let terminal = try Tmux()
       try await terminal.shows("$")
       let modes = try terminal.modes()
@@ -173,19 +177,22 @@ extension RealTerminal {
     }
 
     @Test(arguments: ["2>&-", "<&- 2>&-", "2>/dev/full"])
-    func `the program runs normally when standard error is closed or full`(descriptors: String) async throws {
+    func `the program runs normally when standard error is closed or full`(redirections: String)
+      async throws
+    {
       let terminal = try Tmux()
-      try terminal.runProbe(descriptors)
+      try terminal.runProbe(redirections)
       try await terminal.shows("probe 80x24")
 
       try terminal.press("W", "a")
       try await terminal.shows("key a")
       try terminal.press("q")
 
-      try await terminal.leftWith(0)
+      try await terminal.expectExit(status: 0)
     }
 
-    @Test func `key input works when the program inherits over a thousand open files`() async throws {
+    @Test func `key input works when the program inherits over a thousand open files`() async throws
+    {
       let terminal = try Tmux()
       try terminal.run(
         "clear; bash -c 'ulimit -n 2048; for i in {10..1100}; do eval \"exec $i< /dev/null\"; done; "
@@ -203,7 +210,7 @@ extension RealTerminal {
       #expect(!(try terminal.screen().contains("a warning")))
 
       try terminal.press("q")
-      try await terminal.leftWith(0)
+      try await terminal.expectExit(status: 0)
       try await terminal.shows("a warning\n$")
     }
 
@@ -230,9 +237,9 @@ extension RealTerminal {
     /// The program either receives SIGHUP or, with SIGHUP ignored, must detect the closed terminal
     /// itself.
     @Test(arguments: ["", "trap '' HUP;"])
-    func `the program exits when its terminal is closed`(before: String) async throws {
+    func `the program exits when its terminal is closed`(prefix: String) async throws {
       let terminal = try Tmux()
-      try terminal.runProbe(before: before)
+      try terminal.runProbe(prefix: prefix)
       try await terminal.shows("probe 80x24")
       let process = try #require(try terminal.probeID())
 

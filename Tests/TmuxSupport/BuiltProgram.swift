@@ -11,24 +11,26 @@ public func builtProgram(_ name: String) -> String {
       folder.deleteLastPathComponent()
     }
   }
-  return checkout.appendingPathComponent(".build/debug/\(name)").path
+  return repositoryRoot.appendingPathComponent(".build/debug/\(name)").path
 }
 
 /// Returns the absolute form of `path`, which is relative to the repository root.
-public func checkedOut(_ path: String) -> String { checkout.appendingPathComponent(path).path }
+public func repositoryPath(_ path: String) -> String {
+  repositoryRoot.appendingPathComponent(path).path
+}
 
-private let checkout = URL(fileURLWithPath: #filePath)
+private let repositoryRoot = URL(fileURLWithPath: #filePath)
   .deletingLastPathComponent().deletingLastPathComponent().deletingLastPathComponent()
 
-private func isProgram(_ place: URL) -> Bool {
+private func isProgram(_ url: URL) -> Bool {
   var isFolder: ObjCBool = false
-  return FileManager.default.fileExists(atPath: place.path, isDirectory: &isFolder)
-    && !isFolder.boolValue && FileManager.default.isExecutableFile(atPath: place.path)
+  return FileManager.default.fileExists(atPath: url.path, isDirectory: &isFolder)
+    && !isFolder.boolValue && FileManager.default.isExecutableFile(atPath: url.path)
 }
 
 extension Tmux {
   /// Waits until `program` has exited, and checks its exit status.
-  public func left(_ program: String, with status: Int) async throws {
+  public func expectExit(of program: String, status: Int) async throws {
     try await eventually("the shell is back", { try value("#{pane_current_command}") }) {
       $0 != program
     }

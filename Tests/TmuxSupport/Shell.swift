@@ -5,7 +5,7 @@ import Foundation
 /// This avoids Foundation's `Process`, which on Linux treats a program as running while its
 /// children run. Starting tmux leaves a server running.
 public func runShell(_ line: String) throws -> (status: Int32, output: String) {
-  guard let pipe = open(line) else { throw POSIXError(.EAGAIN) }
+  guard let pipe = openPipe(line) else { throw POSIXError(.EAGAIN) }
   var output: [UInt8] = []
   var buffer = [UInt8](repeating: 0, count: 4_096)
   while true {
@@ -21,12 +21,12 @@ public func runShell(_ line: String) throws -> (status: Int32, output: String) {
 ///
 /// Test threads block signals, and child processes inherit that mask. A shell with SIGCHLD blocked
 /// would wait forever for its children.
-private func open(_ line: String) -> UnsafeMutablePointer<FILE>? {
-  ignoreNothing()
-  var (none, before) = (sigset_t(), sigset_t())
-  sigemptyset(&none)
-  pthread_sigmask(SIG_SETMASK, &none, &before)
-  defer { pthread_sigmask(SIG_SETMASK, &before, nil) }
+private func openPipe(_ line: String) -> UnsafeMutablePointer<FILE>? {
+  catchIgnoredSignals()
+  var (emptyMask, previousMask) = (sigset_t(), sigset_t())
+  sigemptyset(&emptyMask)
+  pthread_sigmask(SIG_SETMASK, &emptyMask, &previousMask)
+  defer { pthread_sigmask(SIG_SETMASK, &previousMask, nil) }
   return popen("{ \(line)\n} 2>&1 < /dev/null", "r")
 }
 
@@ -34,7 +34,7 @@ private func open(_ line: String) -> UnsafeMutablePointer<FILE>? {
 ///
 /// Child processes inherit ignored signals but not handlers. A test that sent an ignored signal to
 /// a child would wait forever.
-private func ignoreNothing() {
+private func catchIgnoredSignals() {
   for number in 1..<(32 as Int32) {
     var action = sigaction()
     guard sigaction(number, nil, &action) == 0 else { continue }

@@ -8,7 +8,7 @@ public final class Tmux: Sendable {
   /// The time limit for a wait, long enough for a busy machine.
   ///
   /// A passing test never reaches it.
-  public static let patience = Duration.seconds(20)
+  public static let timeout = Duration.seconds(20)
 
   public static let isInstalled = (try? shell("command -v tmux")) != nil
 
@@ -115,13 +115,15 @@ public final class Tmux: Sendable {
   /// Polls `value` until it satisfies `isExpected`, and returns it.
   @discardableResult
   public func eventually<Value>(
-    _ what: String, _ value: () throws -> Value, until isRight: (Value) -> Bool
+    _ expectation: String, _ value: () throws -> Value, until isExpected: (Value) -> Bool
   ) async throws -> Value {
-    let deadline = ContinuousClock.now + Self.patience
+    let deadline = ContinuousClock.now + Self.timeout
     while true {
       let found = try value()
-      if isRight(found) { return found }
-      if ContinuousClock.now > deadline { throw TimeoutError(expected: what, found: "\(found)") }
+      if isExpected(found) { return found }
+      if ContinuousClock.now > deadline {
+        throw TimeoutError(expected: expectation, found: "\(found)")
+      }
       try await Task.sleep(for: .milliseconds(20))
     }
   }

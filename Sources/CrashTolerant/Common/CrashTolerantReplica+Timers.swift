@@ -11,9 +11,10 @@ extension CrashTolerantReplica {
   /// Starts the timers that are needed and stops the others; called after every event.
   mutating func updateTimers(_ effects: inout [Effect]) {
     var timers: ReplicaTimers = replicaTimers
-    timers.viewChange.update(leaderTimeout, seen: executed.number + timers.heard, &effects)
-    timers.again.update(resendPeriod, &effects)
-    timers.idle.update(idlePeriod, seen: executed.number + end.number, &effects)
+    timers.viewChange.update(
+      leaderTimeout, progress: executed.number + timers.heartbeatCount, &effects)
+    timers.resend.update(resendPeriod, &effects)
+    timers.idle.update(idlePeriod, progress: executed.number + logEnd.number, &effects)
     replicaTimers = timers
   }
 
@@ -21,16 +22,16 @@ extension CrashTolerantReplica {
   private var resendPeriod: Duration? {
     if isOff(.resend) { return nil }
     if awaitsAnswer { return settings.resendPeriod }
-    guard leads, reminders < Self.reminderLimit,
+    guard isLeader, commitResendCount < Self.reminderLimit,
       (0..<settings.cluster.replicaCount).contains(where: { isLagging(ReplicaID($0)) })
     else { return nil }
-    return settings.resendPeriod.doubled(reminders)
+    return settings.resendPeriod.doubled(commitResendCount)
   }
 
   /// The time until an idle leader sends a COMMIT; nil if it sends none.
   private var idlePeriod: Duration? {
-    guard leads else { return nil }
-    return executed > announced ? Self.commitDelay : settings.heartbeat
+    guard isLeader else { return nil }
+    return executed > lastAnnouncedCommit ? Self.commitDelay : settings.heartbeat
   }
 
   /// Handles an expired timer, unless it has been restarted or stopped since.
@@ -38,13 +39,13 @@ extension CrashTolerantReplica {
     switch name {
     case .viewChange where replicaTimers.viewChange.fire(token):
       if !isOff(.timeout) { timeOut(&effects) }
-    case .resend where replicaTimers.again.fire(token):
+    case .resend where replicaTimers.resend.fire(token):
       reportRule(
         .accepted(.resend, Values(.executed, executed.number, .view, currentView.number)), &effects)
       resend(&effects)
     case .idle where replicaTimers.idle.fire(token):
-      guard leads else { return }
-      announced = executed
+      guard isLeader else { return }
+      lastAnnouncedCommit = executed
       effects.append(.broadcast(makeMessage(.commit(executed))))
     default: reportRule(.nothingNew(.timerCurrent, Values(.replica, id.index)), &effects)
     }
@@ -52,7 +53,7 @@ extension CrashTolerantReplica {
 
   /// The leader repeats its COMMIT to the replicas that lag.
   mutating func remindLagging(_ effects: inout [Effect]) {
-    reminders += 1
+    commitResendCount += 1
     for replica in settings.cluster.replicas where isLagging(replica) {
       send(.commit(executed), to: replica, &effects)
     }
@@ -61,9 +62,9 @@ extension CrashTolerantReplica {
 
 extension Settings {
   /// Returns the next replica in round-robin order, skipping `excluded`.
-  func replica(after replica: ReplicaID, butNot own: ReplicaID) -> ReplicaID {
+  func replica(after replica: ReplicaID, skipping excluded: ReplicaID) -> ReplicaID {
     let count = cluster.replicaCount
     let next = ReplicaID((replica.index + 1) % count)
-    return next == own ? ReplicaID((next.index + 1) % count) : next
+    return next == excluded ? ReplicaID((next.index + 1) % count) : next
   }
 }

@@ -9,20 +9,20 @@ protocol CrashTolerantReplica {
   var executor: RequestExecutor { get set }
   var replicaTimers: ReplicaTimers { get set }
   /// The highest sequence number that this replica, as leader, has announced as committed.
-  var announced: SequenceNumber { get set }
+  var lastAnnouncedCommit: SequenceNumber { get set }
   /// The number of times that the leader has repeated its COMMIT to lagging replicas since its last
   /// execution.
-  var reminders: Int { get set }
+  var commitResendCount: Int { get set }
 
   var id: ReplicaID { get }
   var settings: Settings { get }
   /// The last sequence number executed.
   var executed: SequenceNumber { get }
-  var leads: Bool { get }
+  var isLeader: Bool { get }
   /// The current VR view, or the highest Paxos ballot that the replica has promised.
   var currentView: View { get }
   /// The highest sequence number in the replica's log.
-  var end: SequenceNumber { get }
+  var logEnd: SequenceNumber { get }
 
   /// Handles a message from another replica whose sender has been checked.
   mutating func process(_ message: CrashTolerantMessage, _ effects: inout [Effect]) -> RuleResult
@@ -72,31 +72,31 @@ extension CrashTolerantReplica {
   }
 
   /// The message's view and this replica's view, as the values of a rule result.
-  func values(_ message: CrashTolerantMessage) -> Values {
+  func viewValues(_ message: CrashTolerantMessage) -> Values {
     Values(.view, message.view.number, .ownView, currentView.number)
   }
 
-  func reportRule(_ finding: @autoclosure () -> RuleResult, _ effects: inout [Effect]) {
-    executor.report(finding(), &effects)
+  func reportRule(_ result: @autoclosure () -> RuleResult, _ effects: inout [Effect]) {
+    executor.report(result(), &effects)
   }
 
   /// Handles any message, and then updates the timers.
   mutating func handle(
     _ message: Message, _ link: Principal, _ effects: inout [Effect]
   ) -> RuleResult {
-    let finding: RuleResult =
+    let result: RuleResult =
       switch message {
       case .request(let request): requestRejection ?? process(request, link, &effects)
-      case .benign(let message): executor.refusal(of: message) ?? process(message, &effects)
+      case .benign(let message): executor.rejection(of: message) ?? process(message, &effects)
       default: .refused(.authentic)
       }
     if settings.heartbeat != nil, message.author == .replica(settings.primary(of: currentView)),
       message.view == currentView, Self.heartbeatKinds.contains(message.kind)
     {
-      replicaTimers.heard += 1
+      replicaTimers.heartbeatCount += 1
     }
     updateTimers(&effects)
-    return finding
+    return result
   }
 
   /// Proposes a new request at the leader, or relays it at any other replica (VR Revisited §4.1,
@@ -105,13 +105,13 @@ extension CrashTolerantReplica {
     _ request: Request, _ link: Principal, _ effects: inout [Effect]
   ) -> RuleResult {
     let view: View = currentView
-    if let finding = executor.checkFreshness(request, in: view, &effects) { return finding }
-    guard leads else {
+    if let result = executor.checkFreshness(request, in: view, &effects) { return result }
+    guard isLeader else {
       let leader: ReplicaID? = knownLeader
       return executor.forward(request, link, to: leader, in: view, &effects)
     }
     guard !isOrdered(request) else {
-      return .nothingNew(.requestNewest, RequestExecutor.newest(request))
+      return .nothingNew(.requestNewest, RequestExecutor.duplicateRequestValues(request))
     }
     return .accepted(.requestAtPrimary, Values(.n, propose(request, &effects).number))
   }

@@ -46,6 +46,6 @@ extension PaxosReplica: MessageBuilder {
     to view: View, by replica: ReplicaID, executed: SequenceNumber
   ) -> (content: CrashTolerantMessage.Content, view: View) {
     // A replica can start only a ballot that it owns (Paxos Made Simple §2.5).
-    (.ask(from: executed.next), View(replica.index, in: max(view.epoch, view.place)))
+    (.ask(from: executed.next), View(replica.index, in: max(view.epoch, view.numberInEpoch)))
   }
 }

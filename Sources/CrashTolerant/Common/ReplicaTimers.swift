@@ -6,17 +6,17 @@ struct ReplicaTimer: Hashable, Sendable {
   private(set) var isSet = false
   private var token = 0
   /// The caller's progress counter at the time that the timer was set.
-  private var mark = 0
+  private var progressWhenSet = 0
 
   init(_ name: TimerName) { self.name = name }
 
   /// Runs the timer for `duration`, or stops it if that is nil; a running timer restarts when
   /// `progress` has increased.
-  mutating func update(_ duration: Duration?, seen: Int = 0, _ effects: inout [Effect]) {
+  mutating func update(_ duration: Duration?, progress: Int = 0, _ effects: inout [Effect]) {
     guard let duration else { return stop(&effects) }
-    guard !isSet || seen > mark else { return }
+    guard !isSet || progress > progressWhenSet else { return }
     token += 1
-    (isSet, mark) = (true, seen)
+    (isSet, progressWhenSet) = (true, progress)
     effects.append(.setTimer(name, token: token, after: duration))
   }
 
@@ -35,7 +35,7 @@ struct ReplicaTimer: Hashable, Sendable {
 
   /// Marks the timer as stopped without emitting an effect, because the crash has already cancelled
   /// it.
-  mutating func forget() { isSet = false }
+  mutating func resetAfterCrash() { isSet = false }
 }
 
 /// The three timers that VR and Multi-Paxos replicas both have: view change, resend and idle.
@@ -43,27 +43,27 @@ struct ReplicaTimers: Hashable, Sendable {
   /// Runs while the replica waits for the leader, or for the next leader.
   var viewChange = ReplicaTimer(.viewChange)
   /// Makes the replica resend unanswered messages.
-  var again = ReplicaTimer(.resend)
+  var resend = ReplicaTimer(.resend)
   /// Makes an idle leader announce its commit number.
   var idle = ReplicaTimer(.idle)
   /// The number of heartbeats received from the leader, counted only if heartbeats are enabled.
-  var heard = 0
+  var heartbeatCount = 0
 
-  mutating func forget() {
-    viewChange.forget()
-    again.forget()
-    idle.forget()
+  mutating func resetAfterCrash() {
+    viewChange.resetAfterCrash()
+    resend.resetAfterCrash()
+    idle.resetAfterCrash()
   }
 }
 
 extension ReplicaTimer: Fingerprintable {
   func combine(into fingerprint: inout Fingerprint) {
-    fingerprint.combine(name, isSet, token, mark)
+    fingerprint.combine(name, isSet, token, progressWhenSet)
   }
 }
 
 extension ReplicaTimers: Fingerprintable {
   func combine(into fingerprint: inout Fingerprint) {
-    fingerprint.combine(viewChange, again, idle, heard)
+    fingerprint.combine(viewChange, resend, idle, heartbeatCount)
   }
 }

@@ -6,7 +6,7 @@ struct RequestExecutor: Hashable, Sendable {
   let id: ReplicaID
   var settings: Settings
   var signer: Signer
-  let tells: ReportingOptions
+  let reporting: ReportingOptions
   /// *k*, the last executed sequence number.
   private(set) var executed = SequenceNumber.zero
   private(set) var state = Snapshot()
@@ -20,7 +20,7 @@ struct RequestExecutor: Hashable, Sendable {
   }
 
   /// Returns a rejection if the message's sender is unknown or not authentic, otherwise nil.
-  func refusal(of message: CrashTolerantMessage) -> RuleResult? {
+  func rejection(of message: CrashTolerantMessage) -> RuleResult? {
     guard message.replica.index < settings.cluster.replicaCount else {
       return .refused(.knownSender, Values(.replica, message.replica.index))
     }
@@ -60,26 +60,26 @@ struct RequestExecutor: Hashable, Sendable {
     _ request: Request, _ link: Principal, to leader: ReplicaID?, in view: View,
     _ effects: inout [Effect]
   ) -> RuleResult {
-    let isNew = keep(request)
+    let isNew = enqueue(request)
     if let leader, case .client = link {
       effects.append(.send(.request(request), to: .replica(leader)))
       return .accepted(.relayRequest, Values(.replica, leader.index))
     }
-    guard isNew else { return .nothingNew(.requestNewest, Self.newest(request)) }
+    guard isNew else { return .nothingNew(.requestNewest, Self.duplicateRequestValues(request)) }
     return leader.map { .kept(.relayRequest, Values(.replica, $0.index)) }
       ?? .kept(.requestDuringViewChange, Values(.ownView, view.number))
   }
 
-  static func newest(_ request: Request) -> Values {
+  static func duplicateRequestValues(_ request: Request) -> Values {
     Values(.timestamp, request.timestamp.number, .heldTimestamp, request.timestamp.number)
   }
 
   /// Queues a request if it is newer than its client's queued request, and returns whether it was
   /// queued.
-  private mutating func keep(_ request: Request) -> Bool {
-    if let place = waiting.firstIndex(where: { $0.client == request.client }) {
-      guard waiting[place].timestamp < request.timestamp else { return false }
-      waiting.remove(at: place)
+  private mutating func enqueue(_ request: Request) -> Bool {
+    if let index = waiting.firstIndex(where: { $0.client == request.client }) {
+      guard waiting[index].timestamp < request.timestamp else { return false }
+      waiting.remove(at: index)
     }
     waiting.append(request)
     return true
@@ -92,28 +92,29 @@ struct RequestExecutor: Hashable, Sendable {
   /// An already executed request is skipped, since a request may be ordered at two sequence
   /// numbers.
   mutating func execute(
-    _ batch: Batch, in view: View, leads: Bool, _ effects: inout [Effect]
+    _ batch: Batch, in view: View, isLeader: Bool, _ effects: inout [Effect]
   ) {
     executed = executed.next
     effects.append(.write(.benign(.executed(executed))))
     for (index, request) in batch.requests.enumerated() {
       let last = state.replies[request.client]
-      let isOld = last.map { request.timestamp <= $0.timestamp } ?? false
-      let result = isOld ? last?.result ?? "" : state.store.execute(request.operation)
-      if !isOld {
+      let wasExecuted = last.map { request.timestamp <= $0.timestamp } ?? false
+      let result = wasExecuted ? last?.result ?? "" : state.store.execute(request.operation)
+      if !wasExecuted {
         state.replies[request.client] = ReplyTable.Entry(
           timestamp: request.timestamp, result: result)
       }
-      if tells.contains(.executions) {
+      if reporting.contains(.executions) {
         effects.append(
-          .observed(.executed(executed, index: index, request, result: result, skipped: isOld)))
+          .observed(
+            .executed(executed, index: index, request, result: result, skipped: wasExecuted)))
       }
-      if leads, request.timestamp == state.replies[request.client]?.timestamp {
+      if isLeader, request.timestamp == state.replies[request.client]?.timestamp {
         reply(to: request, result, in: view, &effects)
       }
       waiting.removeAll { $0.client == request.client && $0.timestamp <= request.timestamp }
     }
-    if tells.contains(.executions) {
+    if reporting.contains(.executions) {
       effects.append(.observed(.executedBatch(executed, batch.digest)))
     }
   }
@@ -128,17 +129,17 @@ struct RequestExecutor: Hashable, Sendable {
   }
 
   /// Reports a rule result, if the reporting options include details.
-  func report(_ finding: @autoclosure () -> RuleResult, _ effects: inout [Effect]) {
-    if tells.contains(.details) { effects.append(.observed(.held(finding()))) }
+  func report(_ result: @autoclosure () -> RuleResult, _ effects: inout [Effect]) {
+    if reporting.contains(.details) { effects.append(.observed(.held(result()))) }
   }
 
   /// Reports that a sequence number has reached a phase, if the reporting options include phases.
   func report(
-    _ phase: Phase, _ view: View, _ n: SequenceNumber, _ batch: Batch, _ finding: RuleResult,
+    _ phase: Phase, _ view: View, _ n: SequenceNumber, _ batch: Batch, _ result: RuleResult,
     _ effects: inout [Effect]
   ) {
-    if tells.contains(.phases) {
-      effects.append(.observed(.phase(phase, view, n, batch.digest, finding)))
+    if reporting.contains(.phases) {
+      effects.append(.observed(.phase(phase, view, n, batch.digest, result)))
     }
   }
 }
@@ -151,7 +152,7 @@ extension RequestExecutor: Fingerprintable {
 
 extension Batch {
   /// Returns whether the batch contains this request or a later request from the same client.
-  func orders(_ request: Request) -> Bool {
+  func containsOrSupersedes(_ request: Request) -> Bool {
     requests.contains { $0.client == request.client && $0.timestamp >= request.timestamp }
   }
 }

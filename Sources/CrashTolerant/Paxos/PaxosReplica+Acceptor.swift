@@ -3,38 +3,40 @@ internal import PBFT
 /// The acceptor role: promising ballots and accepting values (Paxos Made Simple §2.2).
 extension PaxosReplica {
   /// Handles a PREPARE (phase 1a), which covers all sequence numbers from `start` on.
-  mutating func promise(
+  mutating func handlePrepare(
     from start: SequenceNumber, _ message: CrashTolerantMessage, _ effects: inout [Effect]
   ) -> RuleResult {
     let ballot = message.view
     // Each ballot has one owner (Paxos Made Simple §2.5).
     guard settings.primary(of: ballot) == message.replica else {
-      return .refused(.ballotOwner, ownership(message))
+      return .refused(.ballotOwner, ballotOwnerValues(message))
     }
-    guard ballot >= promised else { return refuse(.promiseHigher, message, &effects) }
+    guard ballot >= promised else { return reject(.promiseHigher, message, &effects) }
     let isNew = ballot > promised
-    if isNew { keep(ballot, &effects) }
+    if isNew { recordPromise(ballot, &effects) }
     // A PROMISE lists every value accepted from `start` on, each with its ballot (Paxos Made Simple
     // §2.2, §3).
-    let held = isOff(.promiseTells) ? [] : Array(entries[firstPlace(from: start)...])
+    let acceptedEntries =
+      isOff(.promiseTells) ? [] : Array(entries[firstEntryIndex(from: start)...])
     reportRule(
       RuleResult(
-        .promiseTells, held.isEmpty ? .notYet : .accepted,
-        Values(.n, start.number, .have, held.count)), &effects)
-    send(.promise(held), to: message.replica, &effects)
+        .promiseTells, acceptedEntries.isEmpty ? .notYet : .accepted,
+        Values(.n, start.number, .have, acceptedEntries.count)), &effects)
+    send(.promise(acceptedEntries), to: message.replica, &effects)
     return isNew
-      ? .accepted(.promiseHigher, values(message)) : .nothingNew(.promiseHigher, values(message))
+      ? .accepted(.promiseHigher, viewValues(message))
+      : .nothingNew(.promiseHigher, viewValues(message))
   }
 
-  func ownership(_ message: CrashTolerantMessage) -> Values {
+  func ballotOwnerValues(_ message: CrashTolerantMessage) -> Values {
     Values(
       .replica, message.replica.index, .need, settings.primary(of: message.view).index, .view,
       message.view.number)
   }
 
   /// Promises a ballot, after which the replica accepts nothing in a lower ballot.
-  private mutating func keep(_ ballot: View, _ effects: inout [Effect]) {
-    stepDown(before: ballot, &effects)
+  private mutating func recordPromise(_ ballot: View, _ effects: inout [Effect]) {
+    stepDown(supersededBy: ballot, &effects)
     promised = ballot
     round = max(round, ballot.epoch)
     write(.view(promised, isNormal: true, lastNormal: promised), &effects)
@@ -45,11 +47,11 @@ extension PaxosReplica {
 
   /// Rejects a message and sends a NACK that names the higher promised ballot (Paxos Made Simple
   /// §2.2).
-  private func refuse(
+  private func reject(
     _ rule: Rule, _ message: CrashTolerantMessage, _ effects: inout [Effect]
   ) -> RuleResult {
     if !isOff(.nackTells) { send(.nack, to: message.replica, &effects) }
-    return .refused(rule, values(message))
+    return .refused(rule, viewValues(message))
   }
 
   /// Handles an ACCEPT (phase 2a); sequence numbers may arrive in any order.
@@ -59,31 +61,31 @@ extension PaxosReplica {
     _ effects: inout [Effect]
   ) -> RuleResult {
     guard settings.primary(of: message.view) == message.replica else {
-      return .refused(.ballotOwner, ownership(message))
+      return .refused(.ballotOwner, ballotOwnerValues(message))
     }
     // An acceptor rejects ballots below the ballot that it has promised (Paxos Made Simple §2.2).
     guard message.view >= promised || isOff(.promiseKept) else {
-      return refuse(.promiseKept, message, &effects)
+      return reject(.promiseKept, message, &effects)
     }
-    guard reaches(n) else {
+    guard isWithinGapLimit(n) else {
       return .refused(.noOpFills, Values(.n, n.number, .executed, executed.number))
     }
-    if message.view > promised { keep(message.view, &effects) }
+    if message.view > promised { recordPromise(message.view, &effects) }
     let values = Values(.n, n.number, .view, message.view.number)
-    let isKnown = self[n].map { $0.isChosen || $0.ballot == message.view && $0.batch == batch }
-    if isKnown != true { hold(batch, at: n, in: message.view, &effects) }
+    let isRedundant = self[n].map { $0.isChosen || $0.ballot == message.view && $0.batch == batch }
+    if isRedundant != true { storeEntry(batch, at: n, in: message.view, &effects) }
     effects.append(
       .send(
         executor.message(.accepted(n), in: message.view), to: .replica(message.replica)))
     _ = learn(upTo: committed, message, &effects)
     // Acceptors trust a ballot's owner to propose only one value per sequence number, and do not
     // check this.
-    return isKnown == true
-      ? .nothingNew(.oneValuePerBallot, values) : .accepted(.promiseKept, self.values(message))
+    return isRedundant == true
+      ? .nothingNew(.oneValuePerBallot, values) : .accepted(.promiseKept, self.viewValues(message))
   }
 
   /// Logs a value accepted in a ballot and writes it to disk, replacing any earlier entry at n.
-  mutating func hold(
+  mutating func storeEntry(
     _ batch: Batch, at n: SequenceNumber, in ballot: View, isChosen: Bool = false,
     _ effects: inout [Effect]
   ) {

@@ -8,40 +8,42 @@ extension PaxosReplica {
     // disk (Paxos Made Simple §2.5).
     round += 1
     promised = View(id.index, in: round)
-    electionsInVain += 1
+    electionsWithoutProgress += 1
     role = .candidate
-    (votes, question) = ([], nil)
+    (votes, pendingCatchUp) = ([], nil)
     write(.view(promised, isNormal: true, lastNormal: promised), &effects)
     reportRule(
       .accepted(.ballotOwner, Values(.replica, id.index, .need, id.index, .view, promised.number)),
       &effects)
     effects.append(.observed(.view(promised, active: false, nil)))
-    promises = [Promise(replica: id, accepted: Array(open))]
-    ask(&effects)
-    lead(&effects)
+    promises = [Promise(replica: id, accepted: Array(unexecutedEntries))]
+    broadcastPrepare(&effects)
+    becomeLeaderIfElected(&effects)
   }
 
-  func ask(_ effects: inout [Effect]) {
+  func broadcastPrepare(_ effects: inout [Effect]) {
     effects.append(.broadcast(makeMessage(.ask(from: executed.next))))
   }
 
   /// Counts a PROMISE (phase 1b), and becomes leader if it completes a majority.
-  mutating func count(
-    _ held: [AcceptedEntry], _ message: CrashTolerantMessage, _ effects: inout [Effect]
+  mutating func countPromise(
+    _ acceptedEntries: [AcceptedEntry], _ message: CrashTolerantMessage, _ effects: inout [Effect]
   ) -> RuleResult {
     guard message.view == promised, settings.primary(of: promised) == id else {
-      return .refused(.majorityPromises, values(message))
+      return .refused(.majorityPromises, viewValues(message))
     }
-    guard role == .candidate else { return .nothingNew(.majorityPromises, values(message)) }
+    guard role == .candidate else { return .nothingNew(.majorityPromises, viewValues(message)) }
     promises.removeAll { $0.replica == message.replica }
     promises.append(
-      Promise(replica: message.replica, accepted: held.filter { reaches($0.sequence) }))
-    let tally = tally
-    lead(&effects)
+      Promise(
+        replica: message.replica, accepted: acceptedEntries.filter { isWithinGapLimit($0.sequence) }
+      ))
+    let tally = promiseTally
+    becomeLeaderIfElected(&effects)
     return tally
   }
 
-  private var tally: RuleResult {
+  private var promiseTally: RuleResult {
     .tally(.majorityPromises, have: promises.count, need: settings.needs.newView, in: promised)
   }
 
@@ -49,23 +51,23 @@ extension PaxosReplica {
   ///
   /// The new leader re-proposes every value that may have been chosen, then proposes the waiting
   /// requests.
-  private mutating func lead(_ effects: inout [Effect]) {
-    guard tally.verdict == .accepted else { return }
+  private mutating func becomeLeaderIfElected(_ effects: inout [Effect]) {
+    guard promiseTally.verdict == .accepted else { return }
     role = .leader
-    reportRule(tally, &effects)
+    reportRule(promiseTally, &effects)
     effects.append(.observed(.view(promised, active: true, nil)))
     // Adopt directly the entries that a PROMISE reports as already chosen.
     for entry in promises.flatMap(\.accepted) where entry.isChosen && entry.sequence > executed {
       adopt(entry, &effects)
     }
     let highest = promises.flatMap(\.accepted).map(\.sequence).max() ?? executed
-    next = max(highest, end, executed).next
+    nextSequence = max(highest, logEnd, executed).next
     execute(&effects)
     // Executed entries are not re-proposed, so announce the commit number again for replicas that
     // lack them.
-    announced = .zero
+    lastAnnouncedCommit = .zero
     var n = executed
-    while n.next < next {
+    while n.next < nextSequence {
       n = n.next
       repropose(n, &effects)
     }
@@ -75,7 +77,7 @@ extension PaxosReplica {
   /// Re-proposes the value with the highest ballot in the PROMISEs, or a no-op if they report none
   /// (Paxos Made Simple §2.2, §3).
   private mutating func repropose(_ n: SequenceNumber, _ effects: inout [Effect]) {
-    if let choice = choice(at: n) {
+    if let choice = entryToRepropose(at: n) {
       reportRule(
         .accepted(.highestBallotValue, Values(.n, n.number, .view, choice.ballot.number)), &effects)
       reportRule(.notYet(.noOpFills, Values(.n, n.number)), &effects)
@@ -89,37 +91,37 @@ extension PaxosReplica {
 
   /// Returns the entry to re-propose at n: the entry known to be chosen, or else the entry selected
   /// from the PROMISEs.
-  func choice(at n: SequenceNumber) -> AcceptedEntry? {
-    self[n].flatMap { $0.isChosen ? $0 : nil } ?? report(at: n)
+  func entryToRepropose(at n: SequenceNumber) -> AcceptedEntry? {
+    self[n].flatMap { $0.isChosen ? $0 : nil } ?? entryFromPromises(at: n)
   }
 
   /// Returns the entry for n selected from the PROMISEs: a chosen entry, or else the entry with the
   /// highest ballot.
-  public func report(at n: SequenceNumber) -> AcceptedEntry? {
-    let held = promises.flatMap(\.accepted).filter { $0.sequence == n }
-    if let chosen = held.first(where: \.isChosen) { return chosen }
+  public func entryFromPromises(at n: SequenceNumber) -> AcceptedEntry? {
+    let candidates = promises.flatMap(\.accepted).filter { $0.sequence == n }
+    if let chosen = candidates.first(where: \.isChosen) { return chosen }
     // With the rule `highest-ballot-value` disabled, the leader picks the lowest ballot instead.
     return isOff(.highestBallotValue)
-      ? held.min { $0.ballot < $1.ballot } : held.max { $0.ballot < $1.ballot }
+      ? candidates.min { $0.ballot < $1.ballot } : candidates.max { $0.ballot < $1.ballot }
   }
 
   /// Handles a NACK, stepping down if it names a higher ballot.
   mutating func stepDown(
     for message: CrashTolerantMessage, _ effects: inout [Effect]
   ) -> RuleResult {
-    guard message.view > promised else { return .nothingNew(.nackTells, values(message)) }
-    hear(of: message.view, &effects)
-    return .accepted(.nackTells, values(message))
+    guard message.view > promised else { return .nothingNew(.nackTells, viewValues(message)) }
+    observeHigherBallot(message.view, &effects)
+    return .accepted(.nackTells, viewValues(message))
   }
 
   /// Records the round of a higher ballot and steps down, without promising that ballot (Paxos Made
   /// Simple §2.2).
-  mutating func hear(of ballot: View, _ effects: inout [Effect]) {
+  mutating func observeHigherBallot(_ ballot: View, _ effects: inout [Effect]) {
     round = max(round, ballot.epoch)
-    stepDown(before: ballot, &effects)
+    stepDown(supersededBy: ballot, &effects)
   }
 
-  mutating func stepDown(before ballot: View, _ effects: inout [Effect]) {
+  mutating func stepDown(supersededBy ballot: View, _ effects: inout [Effect]) {
     let values = Values(.view, ballot.number, .ownView, promised.number)
     guard role != .follower else { return reportRule(.nothingNew(.stepDown, values), &effects) }
     reportRule(.accepted(.stepDown, values), &effects)

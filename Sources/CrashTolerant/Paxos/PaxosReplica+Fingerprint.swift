@@ -3,8 +3,10 @@ public import PBFT
 extension PaxosReplica: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(executor, promised, entries, role.rawValue, round)
-    fingerprint.combine(promises, votes, next, announced, reminders, electionsInVain)
-    fingerprint.combine(question, replicaTimers)
+    fingerprint.combine(
+      promises, votes, nextSequence, lastAnnouncedCommit, commitResendCount,
+      electionsWithoutProgress)
+    fingerprint.combine(pendingCatchUp, replicaTimers)
   }
 }
 

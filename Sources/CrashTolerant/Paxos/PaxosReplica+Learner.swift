@@ -13,38 +13,40 @@ extension PaxosReplica {
   ) -> RuleResult {
     let values = Values(
       .n, committed.number, .executed, executed.number, .view, message.view.number)
-    if message.view > promised { hear(of: message.view, &effects) }
+    if message.view > promised { observeHigherBallot(message.view, &effects) }
     guard committed > executed else { return .nothingNew(.commitOwnBallot, values) }
-    for place in firstPlace(from: executed.next)..<entries.count
-    where entries[place].sequence <= committed && !entries[place].isChosen
-      && (entries[place].ballot == message.view || isOff(.commitOwnBallot))
+    for index in firstEntryIndex(from: executed.next)..<entries.count
+    where entries[index].sequence <= committed && !entries[index].isChosen
+      && (entries[index].ballot == message.view || isOff(.commitOwnBallot))
     {
-      markChosen(at: place, .accepted(.commitOwnBallot, values), &effects)
+      markChosen(at: index, .accepted(.commitOwnBallot, values), &effects)
     }
     execute(&effects)
     guard executed < committed else { return .accepted(.commitOwnBallot, values) }
-    if let question {
-      self.question?.end = max(question.end, committed)
+    if let pendingCatchUp {
+      self.pendingCatchUp?.end = max(pendingCatchUp.end, committed)
     } else {
-      let question = CatchUpRequest(end: committed, replica: settings.primary(of: message.view))
-      self.question = question
-      send(question, &effects)
+      let pendingCatchUp = CatchUpRequest(
+        end: committed, replica: settings.primary(of: message.view))
+      self.pendingCatchUp = pendingCatchUp
+      send(pendingCatchUp, &effects)
     }
     return .notYet(.commitOwnBallot, values)
   }
 
-  func send(_ question: CatchUpRequest, _ effects: inout [Effect]) {
-    guard question.replica != id else { return }
-    send(.catchUp(from: executed.next), to: question.replica, &effects)
+  func send(_ pendingCatchUp: CatchUpRequest, _ effects: inout [Effect]) {
+    guard pendingCatchUp.replica != id else { return }
+    send(.catchUp(from: executed.next), to: pendingCatchUp.replica, &effects)
   }
 
   /// Answers a CATCH-UP; any replica that knows the chosen values can.
   func answerCatchUp(
     from start: SequenceNumber, _ message: CrashTolerantMessage, _ effects: inout [Effect]
   ) -> RuleResult {
-    let known = entries[firstPlace(from: start)...].filter(\.isChosen)
-    if !known.isEmpty { send(.learn(known), to: message.replica, &effects) }
-    return .accepted(.statusHelps, Values(.replica, message.replica.index, .have, known.count))
+    let chosenEntries = entries[firstEntryIndex(from: start)...].filter(\.isChosen)
+    if !chosenEntries.isEmpty { send(.learn(chosenEntries), to: message.replica, &effects) }
+    return .accepted(
+      .statusHelps, Values(.replica, message.replica.index, .have, chosenEntries.count))
   }
 
   /// Handles a LEARN, whose chosen entries replace any values that this replica has merely
@@ -52,44 +54,44 @@ extension PaxosReplica {
   mutating func learn(
     _ entries: [AcceptedEntry], _ message: CrashTolerantMessage, _ effects: inout [Effect]
   ) -> RuleResult {
-    let before = executed
-    for entry in entries where entry.sequence > executed && reaches(entry.sequence) {
+    let previouslyExecuted = executed
+    for entry in entries where entry.sequence > executed && isWithinGapLimit(entry.sequence) {
       adopt(entry, &effects)
     }
     execute(&effects)
-    if let question, executed >= question.end { self.question = nil }
-    let values = Values(.n, executed.number, .executed, before.number)
-    return executed > before
+    if let pendingCatchUp, executed >= pendingCatchUp.end { self.pendingCatchUp = nil }
+    let values = Values(.n, executed.number, .executed, previouslyExecuted.number)
+    return executed > previouslyExecuted
       ? .accepted(.commitTold, values) : .nothingNew(.commitTold, values)
   }
 
   /// Stores an entry that another replica reports as chosen.
   mutating func adopt(_ entry: AcceptedEntry, _ effects: inout [Effect]) {
     guard self[entry.sequence].map({ !$0.isChosen }) ?? true else { return }
-    hold(entry.batch, at: entry.sequence, in: entry.ballot, isChosen: true, &effects)
-    tellChosen(
+    storeEntry(entry.batch, at: entry.sequence, in: entry.ballot, isChosen: true, &effects)
+    reportChosen(
       entry, .accepted(.commitTold, Values(.n, entry.sequence.number, .executed, executed.number)),
       &effects)
   }
 
   /// Permanently marks the entry at this index as chosen.
-  mutating func markChosen(at place: Int, _ finding: RuleResult, _ effects: inout [Effect]) {
-    entries[place].isChosen = true
-    write(.entry(entries[place]), &effects)
-    tellChosen(entries[place], finding, &effects)
+  mutating func markChosen(at index: Int, _ result: RuleResult, _ effects: inout [Effect]) {
+    entries[index].isChosen = true
+    write(.entry(entries[index]), &effects)
+    reportChosen(entries[index], result, &effects)
   }
 
-  private func tellChosen(_ entry: AcceptedEntry, _ finding: RuleResult, _ effects: inout [Effect])
+  private func reportChosen(_ entry: AcceptedEntry, _ result: RuleResult, _ effects: inout [Effect])
   {
-    executor.report(.chosen, entry.ballot, entry.sequence, entry.batch, finding, &effects)
+    executor.report(.chosen, entry.ballot, entry.sequence, entry.batch, result, &effects)
   }
 
   /// Executes the chosen entries in order, up to the first gap.
   mutating func execute(_ effects: inout [Effect]) {
     while let entry = self[executed.next], entry.isChosen {
-      executor.execute(entry.batch, in: promised, leads: leads, &effects)
-      electionsInVain = 0
-      reminders = 0
+      executor.execute(entry.batch, in: promised, isLeader: isLeader, &effects)
+      electionsWithoutProgress = 0
+      commitResendCount = 0
     }
   }
 }

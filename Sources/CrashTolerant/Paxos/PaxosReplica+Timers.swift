@@ -5,8 +5,8 @@ extension PaxosReplica {
   private var hasUnexecuted: Bool { entries.last.map { $0.sequence > executed } ?? false }
 
   /// The election timeout: the view-change timeout, doubled for each election without progress.
-  public var wait: Duration {
-    settings.viewChangeTimeout.doubled(isOff(.backOff) ? 0 : electionsInVain)
+  public var electionTimeout: Duration {
+    settings.viewChangeTimeout.doubled(isOff(.backOff) ? 0 : electionsWithoutProgress)
   }
 
   /// How long a follower waits for the leader before starting an election, or nil if it is not
@@ -19,14 +19,16 @@ extension PaxosReplica {
     guard role == .follower, hasUnexecuted || !waiting.isEmpty || settings.heartbeat != nil else {
       return nil
     }
-    let ordinary = settings.viewChangeTimeout
-    guard !isOff(.duelBackOff) else { return ordinary }
+    let baseTimeout = settings.viewChangeTimeout
+    guard !isOff(.duelBackOff) else { return baseTimeout }
     let count = settings.cluster.replicaCount
-    let turn = (id.index - leader.index - 1 + 2 * count) % count
-    return Duration(microseconds: wait.microseconds + turn * (ordinary.microseconds / 4))
+    let positionAfterLeader = (id.index - leader.index - 1 + 2 * count) % count
+    return Duration(
+      microseconds: electionTimeout.microseconds + positionAfterLeader
+        * (baseTimeout.microseconds / 4))
   }
 
-  var awaitsAnswer: Bool { role == .candidate || question != nil || hasUnexecuted }
+  var awaitsAnswer: Bool { role == .candidate || pendingCatchUp != nil || hasUnexecuted }
 
   func isLagging(_ replica: ReplicaID) -> Bool {
     votes.first { $0.sequence == executed }.map { !$0.senders.contains(replica) } ?? false
@@ -34,12 +36,13 @@ extension PaxosReplica {
 
   mutating func timeOut(_ effects: inout [Effect]) {
     guard role == .follower else { return }
-    let next: View = View(id.index, in: round + 1)
-    reportRule(.accepted(.timeout, Values(.ownView, promised.number, .view, next.number)), &effects)
+    let nextBallot: View = View(id.index, in: round + 1)
+    reportRule(
+      .accepted(.timeout, Values(.ownView, promised.number, .view, nextBallot.number)), &effects)
     reportRule(
       RuleResult(
-        .duelBackOff, electionsInVain > 0 ? .accepted : .notYet,
-        Values(.view, next.number, .have, electionsInVain)), &effects)
+        .duelBackOff, electionsWithoutProgress > 0 ? .accepted : .notYet,
+        Values(.view, nextBallot.number, .have, electionsWithoutProgress)), &effects)
     startElection(&effects)
   }
 
@@ -47,26 +50,26 @@ extension PaxosReplica {
     switch role {
     // A candidate repeats its PREPARE without raising its ballot; other replicas notify it if a
     // higher ballot exists.
-    case .candidate: ask(&effects)
-    case .leader: tellAgain(&effects)
+    case .candidate: broadcastPrepare(&effects)
+    case .leader: resendAsLeader(&effects)
     case .follower:
-      for entry in open
+      for entry in unexecutedEntries
       where entry.ballot == promised && leader != id {
         send(.accepted(entry.sequence), to: leader, &effects)
       }
     }
-    if var question {
-      question.replica = settings.replica(after: question.replica, butNot: id)
-      self.question = question
-      send(question, &effects)
+    if var pendingCatchUp {
+      pendingCatchUp.replica = settings.replica(after: pendingCatchUp.replica, skipping: id)
+      self.pendingCatchUp = pendingCatchUp
+      send(pendingCatchUp, &effects)
     }
   }
 
   /// Resends the ACCEPTs of unexecuted entries or, if there are none, repeats the COMMIT to lagging
   /// replicas (up to six times).
-  private mutating func tellAgain(_ effects: inout [Effect]) {
-    let open = open
-    guard !open.isEmpty else { return remindLagging(&effects) }
-    for entry in open { broadcast(entry.batch, at: entry.sequence, &effects) }
+  private mutating func resendAsLeader(_ effects: inout [Effect]) {
+    let pendingEntries = unexecutedEntries
+    guard !pendingEntries.isEmpty else { return remindLagging(&effects) }
+    for entry in pendingEntries { broadcast(entry.batch, at: entry.sequence, &effects) }
   }
 }

@@ -41,17 +41,17 @@ public struct PaxosReplica: CrashTolerantReplica, Equatable, Sendable {
   /// the proposal.
   var votes: [Votes] = []
   /// The sequence number that the leader assigns to the next request.
-  public internal(set) var next = SequenceNumber(1)
+  public internal(set) var nextSequence = SequenceNumber(1)
   /// The highest sequence number that the leader has announced as chosen.
-  var announced = SequenceNumber.zero
+  var lastAnnouncedCommit = SequenceNumber.zero
   /// The number of times that the leader has repeated its COMMIT to lagging replicas since its last
   /// execution.
-  var reminders = 0
+  var commitResendCount = 0
   /// The number of elections that this replica has started since its last execution.
-  var electionsInVain = 0
+  var electionsWithoutProgress = 0
 
   /// The CATCH-UP request that has not been fully answered, if any.
-  var question: CatchUpRequest?
+  var pendingCatchUp: CatchUpRequest?
   var replicaTimers = ReplicaTimers()
 
   public struct Promise: Hashable, Sendable {
@@ -74,15 +74,15 @@ public struct PaxosReplica: CrashTolerantReplica, Equatable, Sendable {
   /// Creates a replica from its disk, which is empty on the first start.
   public init(
     restoring disk: CrashTolerantDisk, as id: ReplicaID, settings: Settings, signer: Signer,
-    telling tells: ReportingOptions
+    telling reporting: ReportingOptions
   ) {
-    executor = RequestExecutor(id: id, settings: settings, signer: signer, tells: tells)
+    executor = RequestExecutor(id: id, settings: settings, signer: signer, reporting: reporting)
     promised = disk.view
     round = disk.view.epoch
     entries = disk.log
-    var forgotten: [Effect] = []
+    var discardedEffects: [Effect] = []
     while let entry = self[executed.next], executed < disk.executed {
-      executor.execute(entry.batch, in: promised, leads: false, &forgotten)
+      executor.execute(entry.batch, in: promised, isLeader: false, &discardedEffects)
     }
     // R0 leads ballot 0 without an election, since nothing can have been accepted earlier. A
     // restarted replica needs a new ballot, because others may have promised a higher ballot
@@ -98,31 +98,33 @@ public struct PaxosReplica: CrashTolerantReplica, Equatable, Sendable {
   public var waiting: [Request] { executor.waiting }
   /// The presumed leader: the owner of the highest promised ballot.
   public var leader: ReplicaID { settings.primary(of: promised) }
-  public var leads: Bool { role == .leader }
+  public var isLeader: Bool { role == .leader }
 
   var currentView: View { promised }
-  var end: SequenceNumber { entries.last?.sequence ?? .zero }
+  var logEnd: SequenceNumber { entries.last?.sequence ?? .zero }
   static var heartbeatKinds: [Message.Kind] { [.accept, .commit] }
 
   /// The entry accepted at a sequence number, or nil.
-  public subscript(n: SequenceNumber) -> AcceptedEntry? { place(of: n).map { entries[$0] } }
+  public subscript(n: SequenceNumber) -> AcceptedEntry? { entryIndex(of: n).map { entries[$0] } }
 
-  func place(of n: SequenceNumber) -> Int? {
-    let place = firstPlace(from: n)
-    return place < entries.count && entries[place].sequence == n ? place : nil
+  func entryIndex(of n: SequenceNumber) -> Int? {
+    let index = firstEntryIndex(from: n)
+    return index < entries.count && entries[index].sequence == n ? index : nil
   }
 
   /// Returns the index of the first entry whose sequence number is at least n.
-  package func firstPlace(from n: SequenceNumber) -> Int {
+  package func firstEntryIndex(from n: SequenceNumber) -> Int {
     entries.firstIndex(from: n)
   }
 
   /// The entries that have been accepted but not executed.
-  package var open: Slice<SharedList<AcceptedEntry>> { entries[firstPlace(from: executed.next)...] }
+  package var unexecutedEntries: Slice<SharedList<AcceptedEntry>> {
+    entries[firstEntryIndex(from: executed.next)...]
+  }
 
   /// Returns whether n is close enough to `executed` for a leader to fill the gap; only a Byzantine
   /// sender exceeds the limit.
-  func reaches(_ n: SequenceNumber) -> Bool { n > .zero && n <= executed + 4_000 }
+  func isWithinGapLimit(_ n: SequenceNumber) -> Bool { n > .zero && n <= executed + 4_000 }
 
   /// Replaces the signer with another signer of the same owner.
   public mutating func use(_ signer: Signer) { executor.signer = signer }
@@ -130,7 +132,7 @@ public struct PaxosReplica: CrashTolerantReplica, Equatable, Sendable {
   /// Replaces the settings, then rechecks the quorums and updates the timers.
   public mutating func use(_ settings: Settings, into effects: inout [Effect]) {
     executor.settings = settings
-    if leads { choose(&effects) }
+    if isLeader { chooseAcceptedValues(&effects) }
     updateTimers(&effects)
   }
 
@@ -145,18 +147,18 @@ public struct PaxosReplica: CrashTolerantReplica, Equatable, Sendable {
 
   mutating func process(_ message: CrashTolerantMessage, _ effects: inout [Effect]) -> RuleResult {
     switch message.content {
-    case .ask(let start): return promise(from: start, message, &effects)
-    case .promise(let accepted): return count(accepted, message, &effects)
+    case .ask(let start): return handlePrepare(from: start, message, &effects)
+    case .promise(let accepted): return countPromise(accepted, message, &effects)
     case .accept(let batch, let n, let committed):
       return accept(batch, at: n, committed, message, &effects)
-    case .accepted(let n): return count(n, message, &effects)
+    case .accepted(let n): return countAccepted(n, message, &effects)
     case .commit(let committed): return learn(upTo: committed, message, &effects)
     case .nack: return stepDown(for: message, &effects)
     case .catchUp(let start): return answerCatchUp(from: start, message, &effects)
     case .learn(let entries): return learn(entries, message, &effects)
     case .prepare, .prepareOk, .startViewChange, .doViewChange, .startView, .getState, .newState,
       .recovery, .recoveryResponse:
-      return .refused(.ballotOwner, values(message))
+      return .refused(.ballotOwner, viewValues(message))
     }
   }
 
@@ -166,15 +168,15 @@ public struct PaxosReplica: CrashTolerantReplica, Equatable, Sendable {
     case .receive(let message, let link): _ = receive(message, over: link, into: &effects)
     case .timer(let name, let token): timerFired(name, token, &effects)
     case .restart:
-      replicaTimers.forget()
+      replicaTimers.resetAfterCrash()
       if role != .follower { resign() }
       // Ask for missed entries, since otherwise the replica might not learn of them for a long time
       // (not in the paper).
       effects.append(.broadcast(makeMessage(.catchUp(from: executed.next))))
     case .reconnected:
       // Announce the commit number again, in case a COMMIT was lost while the link was down.
-      reminders = 0
-      if leads { announced = .zero }
+      commitResendCount = 0
+      if isLeader { lastAnnouncedCommit = .zero }
     }
     updateTimers(&effects)
   }

@@ -2,17 +2,17 @@ public import PBFT
 
 extension ViewstampedReplica: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
-    fingerprint.combine(executor, view, status.rawValue, lastNormal, entries)
-    fingerprint.combine(acknowledged, announced, reminders)
-    fingerprint.combine(callers, offers, hasOffered, viewsInVain)
-    fingerprint.combine(early, question, recovery)
+    fingerprint.combine(executor, view, status.rawValue, lastNormalView, entries)
+    fingerprint.combine(acknowledged, lastAnnouncedCommit, commitResendCount)
+    fingerprint.combine(viewChangeSenders, doViewChanges, hasSubmittedLog, consecutiveViewChanges)
+    fingerprint.combine(bufferedPrepares, stateRequest, recovery)
     fingerprint.combine(replicaTimers)
   }
 }
 
 extension ViewstampedReplica.DoViewChange: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
-    fingerprint.combine(replica, log, lastNormal)
+    fingerprint.combine(replica, log, lastNormalView)
   }
 }
 
@@ -25,9 +25,11 @@ extension ViewstampedReplica.StateRequest: Fingerprintable {
 }
 
 extension ViewstampedReplica.Recovery: Fingerprintable {
-  func combine(into fingerprint: inout Fingerprint) { fingerprint.combine(nonce, least, answers) }
+  func combine(into fingerprint: inout Fingerprint) {
+    fingerprint.combine(nonce, minimumView, responses)
+  }
 }
 
-extension ViewstampedReplica.Recovery.Answer: Fingerprintable {
+extension ViewstampedReplica.Recovery.Response: Fingerprintable {
   func combine(into fingerprint: inout Fingerprint) { fingerprint.combine(replica, view, log) }
 }

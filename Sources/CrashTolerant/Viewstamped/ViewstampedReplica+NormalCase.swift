@@ -15,7 +15,7 @@ extension ViewstampedReplica {
   ///
   /// The log itself is searched, so that replacing the log can never leave a request blocked.
   func isOrdered(_ request: Request) -> Bool {
-    entries.dropFirst(executed.number).contains { $0.orders(request) }
+    entries.dropFirst(executed.number).contains { $0.containsOrSupersedes(request) }
   }
 
   /// Appends a request to the primary's log, broadcasts its PREPARE and returns its sequence number
@@ -23,15 +23,15 @@ extension ViewstampedReplica {
   mutating func propose(_ request: Request, _ effects: inout [Effect]) -> SequenceNumber {
     let batch = Batch([request])
     append(batch, &effects)
-    broadcast(batch, at: end, &effects)
+    broadcastPrepare(batch, at: logEnd, &effects)
     // With the `majority` rule disabled, the primary may need no acknowledgement to commit.
-    if needed == 0 { commit(&effects) }
-    return end
+    if requiredAcknowledgements == 0 { commit(&effects) }
+    return logEnd
   }
 
   /// Broadcasts a PREPARE, which also announces the primary's last executed sequence number.
-  mutating func broadcast(_ batch: Batch, at n: SequenceNumber, _ effects: inout [Effect]) {
-    announced = executed
+  mutating func broadcastPrepare(_ batch: Batch, at n: SequenceNumber, _ effects: inout [Effect]) {
+    lastAnnouncedCommit = executed
     effects.append(.broadcast(makeMessage(.prepare(batch, n, committed: executed))))
   }
 
@@ -39,62 +39,72 @@ extension ViewstampedReplica {
     entries.append(batch)
     // The entry is written to disk before any message about it is sent.
     effects.append(
-      .write(.benign(.entry(AcceptedEntry(end, view, batch, isChosen: false)))))
+      .write(.benign(.entry(AcceptedEntry(logEnd, view, batch, isChosen: false)))))
     executor.report(
-      .logged, view, end, batch, .accepted(.logInOrder, Values(.n, end.number)), &effects)
+      .logged, view, logEnd, batch, .accepted(.logInOrder, Values(.n, logEnd.number)), &effects)
   }
 
   // MARK: Backups
 
   /// Handles a PREPARE: appends and acknowledges the batch, or buffers it if earlier entries are
   /// missing.
-  mutating func process(
+  mutating func handlePrepare(
     _ batch: Batch, at n: SequenceNumber, _ committed: SequenceNumber,
     _ message: CrashTolerantMessage,
     _ effects: inout [Effect]
   ) -> RuleResult {
     // A replica stops acknowledging PREPAREs of a view that it has left, unless that rule is
     // disabled (VRR 4.1, 8.1).
-    let isLate =
-      status == .viewChange && message.view == lastNormal && isOff(.viewChangingSilent)
-    guard isLate || isOfThisView(message) else { return miss(message, committed, &effects) }
-    guard !leads || isLate else { return .refused(.notFromPrimary, values(message)) }
-    let values = Values(.n, n.number, .executed, executed.number, .have, end.number)
-    if n > end.next {
+    let acceptsLatePrepare =
+      status == .viewChange && message.view == lastNormalView && isOff(.viewChangingSilent)
+    guard acceptsLatePrepare || isInActiveView(message) else {
+      return handleViewMismatch(message, committed, &effects)
+    }
+    guard !isLeader || acceptsLatePrepare else {
+      return .refused(.notFromPrimary, viewValues(message))
+    }
+    let values = Values(.n, n.number, .executed, executed.number, .have, logEnd.number)
+    if n > logEnd.next {
       // Acknowledgements are cumulative, so entry n is appended only after entry n - 1 (VRR 4.1).
-      if !early.contains(where: { $0.sequence == n }), early.count < Self.most {
-        early.append(BufferedPrepare(sequence: n, batch: batch))
+      if !bufferedPrepares.contains(where: { $0.sequence == n }),
+        bufferedPrepares.count < Self.maxBufferedPrepares
+      {
+        bufferedPrepares.append(BufferedPrepare(sequence: n, batch: batch))
       }
       if isOff(.logInOrder) {
-        effects.append(.send(answer(.prepareOk(n), to: message), to: .replica(message.replica)))
+        effects.append(
+          .send(makeResponse(.prepareOk(n), to: message), to: .replica(message.replica)))
       }
-      ask(view, after: end, &effects)
+      requestState(view, after: logEnd, &effects)
       return .kept(.logInOrder, values)
     }
-    let isNew = n == end.next
+    let isNew = n == logEnd.next
     if isNew {
       append(batch, &effects)
-      while let place = early.firstIndex(where: { $0.sequence == end.next }) {
-        append(early.remove(at: place).batch, &effects)
+      while let index = bufferedPrepares.firstIndex(where: { $0.sequence == logEnd.next }) {
+        append(bufferedPrepares.remove(at: index).batch, &effects)
       }
-      dropEarly()
+      discardObsoletePrepares()
     }
-    effects.append(.send(answer(.prepareOk(end), to: message), to: .replica(message.replica)))
+    effects.append(
+      .send(makeResponse(.prepareOk(logEnd), to: message), to: .replica(message.replica)))
     executeCommitted(committed, &effects)
     return isNew ? .accepted(.logInOrder, values) : .nothingNew(.logInOrder, values)
   }
 
   /// Discards the buffered PREPAREs whose sequence numbers are already in the log.
-  mutating func dropEarly() {
-    let end = end
-    early.removeAll { $0.sequence <= end }
+  mutating func discardObsoletePrepares() {
+    let end = logEnd
+    bufferedPrepares.removeAll { $0.sequence <= end }
   }
 
   /// The maximum number of out-of-order PREPAREs that a replica buffers.
-  private static var most: Int { 64 }
+  private static var maxBufferedPrepares: Int { 64 }
 
   /// Returns a response that carries the view of `message` rather than the replica's current view.
-  private func answer(_ content: CrashTolerantMessage.Content, to message: CrashTolerantMessage)
+  private func makeResponse(
+    _ content: CrashTolerantMessage.Content, to message: CrashTolerantMessage
+  )
     -> Message
   {
     executor.message(content, in: message.view)
@@ -103,75 +113,77 @@ extension ViewstampedReplica {
   /// Handles a COMMIT.
   ///
   /// A backup trusts the primary's commit number and counts no votes (VRR 4.1).
-  mutating func process(
+  mutating func handleCommit(
     _ committed: SequenceNumber, _ message: CrashTolerantMessage, _ effects: inout [Effect]
   ) -> RuleResult {
-    guard isOfThisView(message), !leads else { return miss(message, committed, &effects) }
+    guard isInActiveView(message), !isLeader else {
+      return handleViewMismatch(message, committed, &effects)
+    }
     let values = Values(.n, committed.number, .executed, executed.number)
-    if committed > end { ask(view, after: end, &effects) }
+    if committed > logEnd { requestState(view, after: logEnd, &effects) }
     guard committed > executed else { return .nothingNew(.commitTold, values) }
     executeCommitted(committed, &effects)
     return .accepted(.commitTold, values)
   }
 
-  func isOfThisView(_ message: CrashTolerantMessage) -> Bool {
+  func isInActiveView(_ message: CrashTolerantMessage) -> Bool {
     message.view == view && status == .normal
   }
 
   /// Handles a PREPARE or COMMIT from a view that is not active at this replica, and requests state
   /// if the sender is ahead.
-  private mutating func miss(
+  private mutating func handleViewMismatch(
     _ message: CrashTolerantMessage, _ committed: SequenceNumber, _ effects: inout [Effect]
   ) -> RuleResult {
     if message.view < view {
       return .refused(
-        status == .viewChange ? .viewChangingSilent : .sameView, values(message))
+        status == .viewChange ? .viewChangingSilent : .sameView, viewValues(message))
     }
     guard message.view > view || status == .viewChange else {
-      return .refused(.sameView, values(message))
+      return .refused(.sameView, viewValues(message))
     }
     // This replica has missed the START-VIEW, so it requests the log instead (VRR 5.2).
-    ask(message.view, after: executed, &effects)
-    return .kept(.sameView, values(message))
+    requestState(message.view, after: executed, &effects)
+    return .kept(.sameView, viewValues(message))
   }
 
   /// Executes the log entries up to `committed`, or to the end of the log if that comes first.
   mutating func executeCommitted(_ committed: SequenceNumber, _ effects: inout [Effect]) {
-    while executed < min(committed, end) {
+    while executed < min(committed, logEnd) {
       let n = executed.next
       execute(n, .accepted(.commitTold, Values(.n, n.number, .executed, executed.number)), &effects)
     }
   }
 
   private mutating func execute(
-    _ n: SequenceNumber, _ finding: RuleResult, _ effects: inout [Effect]
+    _ n: SequenceNumber, _ result: RuleResult, _ effects: inout [Effect]
   ) {
     let batch = entries[n.number - 1]
-    executor.report(.committed, view, n, batch, finding, &effects)
-    executor.execute(batch, in: view, leads: leads, &effects)
-    viewsInVain = 0
-    reminders = 0
+    executor.report(.committed, view, n, batch, result, &effects)
+    executor.execute(batch, in: view, isLeader: isLeader, &effects)
+    consecutiveViewChanges = 0
+    commitResendCount = 0
   }
 
   // MARK: Counting acknowledgements at the primary
 
   /// Handles a PREPARE-OK, which acknowledges all log entries up to n.
-  mutating func count(
+  mutating func handlePrepareOk(
     _ n: SequenceNumber, _ message: CrashTolerantMessage, _ effects: inout [Effect]
   ) -> RuleResult {
-    guard leads, message.view == view || isOff(.prepareOkCounts) else {
+    guard isLeader, message.view == view || isOff(.prepareOkCounts) else {
       return .refused(
         .prepareOkCounts,
         Values(
           .view, message.view.number, .ownView, view.number, .replica, message.replica.index))
     }
-    let before = acknowledged[message.replica.index]
-    acknowledged[message.replica.index] = max(before, n)
-    let have = holders(of: n)
-    let values = Values(.have, have, .need, needed, .n, n.number)
+    let previouslyAcknowledged = acknowledged[message.replica.index]
+    acknowledged[message.replica.index] = max(previouslyAcknowledged, n)
+    let backupCount = acknowledgementCount(for: n)
+    let values = Values(.have, backupCount, .need, requiredAcknowledgements, .n, n.number)
     guard n > executed else {
       // A backup that repeats an acknowledgement has missed the commit, so send it a COMMIT.
-      if n <= before { send(.commit(executed), to: message.replica, &effects) }
+      if n <= previouslyAcknowledged { send(.commit(executed), to: message.replica, &effects) }
       return .nothingNew(.prepareOkCounts, values)
     }
     commit(&effects)
@@ -179,21 +191,24 @@ extension ViewstampedReplica {
   }
 
   /// Returns the number of backups that have acknowledged all entries up to n.
-  public func holders(of n: SequenceNumber) -> Int {
+  public func acknowledgementCount(for n: SequenceNumber) -> Int {
     acknowledged.indices.count { $0 != id.index && acknowledged[$0] >= n }
   }
 
   /// The number of backups that form a quorum together with the primary.
-  var needed: Int { settings.needs.prepares }
+  var requiredAcknowledgements: Int { settings.needs.prepares }
 
   /// Commits and executes each entry that enough backups have acknowledged (VRR 4.1).
   mutating func commit(_ effects: inout [Effect]) {
-    while executed < end {
+    while executed < logEnd {
       let n = executed.next
-      let have = holders(of: n)
-      guard have >= needed else { return }
+      let backupCount = acknowledgementCount(for: n)
+      guard backupCount >= requiredAcknowledgements else { return }
       execute(
-        n, .accepted(.committedByMajority, Values(.have, have, .need, needed, .n, n.number)),
+        n,
+        .accepted(
+          .committedByMajority,
+          Values(.have, backupCount, .need, requiredAcknowledgements, .n, n.number)),
         &effects)
     }
   }

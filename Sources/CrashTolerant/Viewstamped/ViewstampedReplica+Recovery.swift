@@ -5,71 +5,74 @@ internal import PBFT
 extension ViewstampedReplica {
   /// Sends a GET-STATE for the view's log entries after `start`, unless the same request is already
   /// pending.
-  mutating func ask(_ view: View, after start: SequenceNumber, _ effects: inout [Effect]) {
-    let isOpen = question.map { $0.view == view && $0.start == start } ?? false
-    guard !isOpen else { return }
+  mutating func requestState(_ view: View, after start: SequenceNumber, _ effects: inout [Effect]) {
+    let isAlreadyRequested = stateRequest.map { $0.view == view && $0.start == start } ?? false
+    guard !isAlreadyRequested else { return }
     if view > self.view, isOff(.transferKeepsLog) {
       // The paper truncates the log at this point, before the replacement entries arrive (VRR 5.2).
-      cut(after: executed.number, &effects)
+      truncateLog(after: executed.number, &effects)
     }
     let primary = settings.primary(of: view)
-    let question = StateRequest(
+    let stateRequest = StateRequest(
       view: view, start: start,
-      replica: primary == id ? settings.replica(after: id, butNot: id) : primary)
-    self.question = question
-    send(question, &effects)
+      replica: primary == id ? settings.replica(after: id, skipping: id) : primary)
+    self.stateRequest = stateRequest
+    send(stateRequest, &effects)
   }
 
-  func send(_ question: StateRequest, _ effects: inout [Effect]) {
+  func send(_ stateRequest: StateRequest, _ effects: inout [Effect]) {
     effects.append(
       .send(
-        executor.message(.getState(after: question.start), in: question.view),
-        to: .replica(question.replica)))
+        executor.message(.getState(after: stateRequest.start), in: stateRequest.view),
+        to: .replica(stateRequest.replica)))
   }
 
   /// Handles a GET-STATE: replies with the log entries after `start` if this replica is active in
   /// the requested view.
-  func answer(
+  func handleGetState(
     _ start: SequenceNumber, _ message: CrashTolerantMessage, _ effects: inout [Effect]
   ) -> RuleResult {
     // A replica in another view, or in a view change, has no log for the requested view (VRR 5.2).
-    guard isOfThisView(message) else {
+    guard isInActiveView(message) else {
       // A sender in an older view has missed the START-VIEW, so resend it (not in the paper).
-      if leads, message.view < view { send(.startView(ownLog), to: message.replica, &effects) }
-      return .refused(.stateFromNormal, values(message))
+      if isLeader, message.view < view { send(.startView(ownLog), to: message.replica, &effects) }
+      return .refused(.stateFromNormal, viewValues(message))
     }
-    reportRule(.accepted(.stateFromNormal, values(message)), &effects)
-    let after = entries.dropFirst(max(start.number, 0))
+    reportRule(.accepted(.stateFromNormal, viewValues(message)), &effects)
+    let missingEntries = entries.dropFirst(max(start.number, 0))
     send(
-      .newState(ViewLog(after: start, Array(after), committed: executed)), to: message.replica,
+      .newState(ViewLog(after: start, Array(missingEntries), committed: executed)),
+      to: message.replica,
       &effects)
-    return .accepted(.statusHelps, Values(.replica, message.replica.index, .have, after.count))
+    return .accepted(
+      .statusHelps, Values(.replica, message.replica.index, .have, missingEntries.count))
   }
 
   /// Handles a NEW-STATE.
   ///
   /// Unlike in the paper, the log is truncated only once the replacement entries have arrived.
-  mutating func process(
+  mutating func handleNewState(
     _ log: ViewLog, _ message: CrashTolerantMessage, _ effects: inout [Effect]
   ) -> RuleResult {
     let values = Values(.n, log.end.number, .executed, executed.number)
-    guard let question, question.view == message.view, question.start == log.start else {
+    guard let stateRequest, stateRequest.view == message.view, stateRequest.start == log.start
+    else {
       return .nothingNew(.transferKeepsLog, values)
     }
-    self.question = nil
+    self.stateRequest = nil
     if message.view == view, status == .normal {
       // Skip the entries that this replica has appended since it sent the GET-STATE.
-      for batch in log.batches.dropFirst(max(0, end.number &- log.start.number)) {
+      for batch in log.batches.dropFirst(max(0, logEnd.number &- log.start.number)) {
         append(batch, &effects)
       }
-      dropEarly()
+      discardObsoletePrepares()
     } else {
-      guard log.start <= end else { return .refused(.transferKeepsLog, values) }
+      guard log.start <= logEnd else { return .refused(.transferKeepsLog, values) }
       view = message.view
-      adopt(Array(self.entries.prefix(log.start.number)) + log.batches, &effects)
+      adoptLog(Array(self.entries.prefix(log.start.number)) + log.batches, &effects)
       becomeNormal(&effects)
     }
-    if !isPrimary { send(.prepareOk(end), to: primary, &effects) }
+    if !isPrimary { send(.prepareOk(logEnd), to: primary, &effects) }
     executeCommitted(log.committed, &effects)
     return .accepted(.transferKeepsLog, values)
   }
@@ -77,25 +80,25 @@ extension ViewstampedReplica {
   // MARK: Recovery
 
   /// Broadcasts a RECOVERY if the replica has lost its state.
-  mutating func askToRecover(_ effects: inout [Effect]) {
+  mutating func broadcastRecovery(_ effects: inout [Effect]) {
     guard let recovery else { return }
     // The nonce is written to disk so that it is never reused, even after another loss of state.
     effects.append(.write(.benign(.recovery(nonce: recovery.nonce))))
     effects.append(
-      .broadcast(executor.message(.recovery(nonce: recovery.nonce), in: recovery.least)))
+      .broadcast(executor.message(.recovery(nonce: recovery.nonce), in: recovery.minimumView)))
   }
 
   /// Answers a RECOVERY; only a replica in normal status does, and only the primary sends its log.
   mutating func answerRecovery(
     _ nonce: Int, _ message: CrashTolerantMessage, _ effects: inout [Effect]
   ) -> RuleResult {
-    guard status == .normal else { return .refused(.stateFromNormal, values(message)) }
+    guard status == .normal else { return .refused(.stateFromNormal, viewValues(message)) }
     guard message.view <= view else {
       // The recovering replica had reached a later view. Start a view change so that it can rejoin,
       // skipping that view if it would be the primary (not in the paper).
-      let isLeader = settings.primary(of: message.view) == message.replica
-      enter(isLeader ? message.view.next : message.view, &effects)
-      return .kept(.viewSurvives, values(message))
+      let senderIsPrimary = settings.primary(of: message.view) == message.replica
+      startViewChange(to: senderIsPrimary ? message.view.next : message.view, &effects)
+      return .kept(.viewSurvives, viewValues(message))
     }
     send(.recoveryResponse(nonce: nonce, isPrimary ? ownLog : nil), to: message.replica, &effects)
     return .accepted(.statusHelps, Values(.replica, message.replica.index, .have, 1))
@@ -105,33 +108,35 @@ extension ViewstampedReplica {
   ///
   /// Recovery completes with a quorum of responses that includes the log of the primary of their
   /// highest view (VRR 4.3).
-  mutating func recover(
+  mutating func handleRecoveryResponse(
     _ message: CrashTolerantMessage, _ nonce: Int, _ log: ViewLog?, _ effects: inout [Effect]
   ) -> RuleResult {
     guard var recovery else { return .nothingNew(.recoveryNonce) }
     guard nonce == recovery.nonce || isOff(.recoveryNonce) else {
       return .refused(.recoveryNonce, Values(.have, nonce, .need, recovery.nonce))
     }
-    recovery.answers.removeAll { $0.replica == message.replica }
-    recovery.answers.append(
-      Recovery.Answer(replica: message.replica, view: message.view, log: log))
+    recovery.responses.removeAll { $0.replica == message.replica }
+    recovery.responses.append(
+      Recovery.Response(replica: message.replica, view: message.view, log: log))
     self.recovery = recovery
     let needed = isOff(.recoveryQuorum) ? 1 : settings.needs.quorum
-    let have = recovery.answers.count
-    let highest = recovery.answers.map(\.view).max() ?? view
-    let leader = recovery.answers.first {
-      $0.view == highest && $0.replica == settings.primary(of: highest)
+    let responseCount = recovery.responses.count
+    let highestView = recovery.responses.map(\.view).max() ?? view
+    let primaryResponse = recovery.responses.first {
+      $0.view == highestView && $0.replica == settings.primary(of: highestView)
     }
-    let values = Values(.have, have, .need, needed, .view, highest.number)
-    guard have >= needed, let log = leader?.log else { return .notYet(.recoveryQuorum, values) }
-    let survival = Values(.view, highest.number, .ownView, recovery.least.number)
-    guard highest >= recovery.least else { return .notYet(.viewSurvives, survival) }
-    reportRule(.accepted(.viewSurvives, survival), &effects)
+    let values = Values(.have, responseCount, .need, needed, .view, highestView.number)
+    guard responseCount >= needed, let log = primaryResponse?.log else {
+      return .notYet(.recoveryQuorum, values)
+    }
+    let viewValues = Values(.view, highestView.number, .ownView, recovery.minimumView.number)
+    guard highestView >= recovery.minimumView else { return .notYet(.viewSurvives, viewValues) }
+    reportRule(.accepted(.viewSurvives, viewValues), &effects)
     self.recovery = nil
-    view = highest
-    adopt(log.batches, &effects)
+    view = highestView
+    adoptLog(log.batches, &effects)
     becomeNormal(&effects)
-    if end > log.committed { send(.prepareOk(end), to: primary, &effects) }
+    if logEnd > log.committed { send(.prepareOk(logEnd), to: primary, &effects) }
     executeCommitted(log.committed, &effects)
     return .accepted(.recoveryQuorum, values)
   }

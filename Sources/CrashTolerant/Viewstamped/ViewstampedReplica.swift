@@ -10,7 +10,7 @@ public struct ViewstampedReplica: CrashTolerantReplica, Equatable, Sendable {
   public enum Status: Int, Hashable, Sendable {
     case normal, viewChange, recovering
 
-    public var word: String {
+    public var name: String {
       switch self {
       case .normal: "normal"
       case .viewChange: "view-change"
@@ -26,7 +26,7 @@ public struct ViewstampedReplica: CrashTolerantReplica, Equatable, Sendable {
   public internal(set) var status = Status.normal
   /// The last view in which the replica's status was normal, which shows how recent its log is (VRR
   /// 4.2).
-  public internal(set) var lastNormal = View(0)
+  public internal(set) var lastNormalView = View(0)
   /// The log entries, starting at sequence number 1.
   package internal(set) var entries: SharedList<Batch> = SharedList()
   /// A copy of the whole log.
@@ -36,23 +36,23 @@ public struct ViewstampedReplica: CrashTolerantReplica, Equatable, Sendable {
   /// The highest sequence number that each backup has acknowledged, by replica index.
   var acknowledged: [SequenceNumber]
   /// The highest sequence number that the primary has announced as committed.
-  var announced = SequenceNumber.zero
+  var lastAnnouncedCommit = SequenceNumber.zero
   /// The number of commit reminders sent to lagging backups since the last execution.
-  var reminders = 0
+  var commitResendCount = 0
 
   // View-change state
   /// The other replicas that are known to have joined the current view change.
-  public internal(set) var callers = ReplicaSet()
+  public internal(set) var viewChangeSenders = ReplicaSet()
   /// The latest DO-VIEW-CHANGE from each sender for this view.
-  public internal(set) var offers: [DoViewChange] = []
-  var hasOffered = false
+  public internal(set) var doViewChanges: [DoViewChange] = []
+  var hasSubmittedLog = false
   /// The number of view changes since the replica last executed an entry.
-  var viewsInVain = 0
+  var consecutiveViewChanges = 0
 
   // State transfer and recovery
   /// The PREPAREs that arrived out of order.
-  var early: [BufferedPrepare] = []
-  var question: StateRequest?
+  var bufferedPrepares: [BufferedPrepare] = []
+  var stateRequest: StateRequest?
   var recovery: Recovery?
 
   var replicaTimers = ReplicaTimers()
@@ -61,7 +61,7 @@ public struct ViewstampedReplica: CrashTolerantReplica, Equatable, Sendable {
   public struct DoViewChange: Hashable, Sendable {
     public let replica: ReplicaID
     public let log: ViewLog
-    public let lastNormal: View
+    public let lastNormalView: View
   }
 
   /// A PREPARE that arrived out of order and waits for the entries before it.
@@ -84,10 +84,10 @@ public struct ViewstampedReplica: CrashTolerantReplica, Equatable, Sendable {
     /// The highest view that the replica had entered, read from disk.
     ///
     /// It must not recover into an earlier view.
-    let least: View
-    var answers: [Answer] = []
+    let minimumView: View
+    var responses: [Response] = []
 
-    struct Answer: Hashable, Sendable {
+    struct Response: Hashable, Sendable {
       let replica: ReplicaID
       let view: View
       let log: ViewLog?
@@ -97,9 +97,9 @@ public struct ViewstampedReplica: CrashTolerantReplica, Equatable, Sendable {
   /// Creates a replica from the contents of its disk.
   public init(
     restoring disk: CrashTolerantDisk, as id: ReplicaID, settings: Settings, signer: Signer,
-    telling tells: ReportingOptions
+    telling reporting: ReportingOptions
   ) {
-    executor = RequestExecutor(id: id, settings: settings, signer: signer, tells: tells)
+    executor = RequestExecutor(id: id, settings: settings, signer: signer, reporting: reporting)
     acknowledged = Array(repeating: .zero, count: settings.cluster.replicaCount)
     view = disk.view
     guard !disk.isEmpty else {
@@ -107,17 +107,17 @@ public struct ViewstampedReplica: CrashTolerantReplica, Equatable, Sendable {
       // messages (VRR 4.3).
       guard !isOff(.recoveringSilent) else { return }
       status = .recovering
-      recovery = Recovery(nonce: disk.nonce + 1, least: disk.view)
+      recovery = Recovery(nonce: disk.nonce + 1, minimumView: disk.view)
       return
     }
     status = disk.isNormal ? .normal : .viewChange
-    lastNormal = disk.lastNormal
+    lastNormalView = disk.lastNormal
     entries = SharedList(disk.log.lazy.map(\.batch))
-    var forgotten: [Effect] = []
+    var discardedEffects: [Effect] = []
     for batch in entries.prefix(disk.executed.number) {
-      executor.execute(batch, in: view, leads: false, &forgotten)
+      executor.execute(batch, in: view, isLeader: false, &discardedEffects)
     }
-    announced = executor.executed
+    lastAnnouncedCommit = executor.executed
   }
 
   public var id: ReplicaID { executor.id }
@@ -125,13 +125,13 @@ public struct ViewstampedReplica: CrashTolerantReplica, Equatable, Sendable {
   /// The last executed sequence number, *k* in the VR paper.
   public var executed: SequenceNumber { executor.executed }
   /// The last sequence number in the log, *n* in the VR paper.
-  public var end: SequenceNumber { SequenceNumber(entries.count) }
+  public var logEnd: SequenceNumber { SequenceNumber(entries.count) }
   public var state: Snapshot { executor.state }
   public var waiting: [Request] { executor.waiting }
   public var primary: ReplicaID { settings.primary(of: view) }
   public var isPrimary: Bool { primary == id }
   /// Whether this replica is the primary and its view has started.
-  public var leads: Bool { isPrimary && status == .normal }
+  public var isLeader: Bool { isPrimary && status == .normal }
 
   var currentView: View { view }
   static var heartbeatKinds: [Message.Kind] { [.prepare, .commit, .startView] }
@@ -142,7 +142,7 @@ public struct ViewstampedReplica: CrashTolerantReplica, Equatable, Sendable {
   /// Applies new settings, commits any entries that they allow, and updates the timers.
   public mutating func use(_ settings: Settings, into effects: inout [Effect]) {
     executor.settings = settings
-    if leads { commit(&effects) }
+    if isLeader { commit(&effects) }
     updateTimers(&effects)
   }
 
@@ -161,24 +161,25 @@ public struct ViewstampedReplica: CrashTolerantReplica, Equatable, Sendable {
         // A recovering replica ignores every message except RECOVERY-RESPONSE (VRR 4.3).
         return .refused(.recoveringSilent, Values(.replica, message.replica.index))
       }
-      return recover(message, nonce, log, &effects)
+      return handleRecoveryResponse(message, nonce, log, &effects)
     }
     switch message.content {
     case .prepare(let batch, let n, let committed):
-      return process(batch, at: n, committed, message, &effects)
-    case .commit(let committed): return process(committed, message, &effects)
-    case .prepareOk(let n): return count(n, message, &effects)
-    case .startViewChange: return join(message, &effects)
+      return handlePrepare(batch, at: n, committed, message, &effects)
+    case .commit(let committed): return handleCommit(committed, message, &effects)
+    case .prepareOk(let n): return handlePrepareOk(n, message, &effects)
+    case .startViewChange: return handleStartViewChange(message, &effects)
     case .doViewChange(let log, let lastNormal):
-      return process(
-        DoViewChange(replica: message.replica, log: log, lastNormal: lastNormal), message, &effects)
-    case .startView(let log): return start(log, message, &effects)
-    case .getState(let start): return answer(start, message, &effects)
-    case .newState(let log): return process(log, message, &effects)
+      return handleDoViewChange(
+        DoViewChange(replica: message.replica, log: log, lastNormalView: lastNormal), message,
+        &effects)
+    case .startView(let log): return handleStartView(log, message, &effects)
+    case .getState(let start): return handleGetState(start, message, &effects)
+    case .newState(let log): return handleNewState(log, message, &effects)
     case .recovery(let nonce): return answerRecovery(nonce, message, &effects)
     case .recoveryResponse: return .nothingNew(.recoveryNonce)
     case .ask, .promise, .accept, .accepted, .nack, .catchUp, .learn:
-      return .refused(.sameView, values(message))
+      return .refused(.sameView, viewValues(message))
     }
   }
 
@@ -190,21 +191,21 @@ public struct ViewstampedReplica: CrashTolerantReplica, Equatable, Sendable {
     case .restart: resume(&effects)
     case .reconnected:
       // Restart the commit reminders, which may have been lost while the link was down.
-      reminders = 0
+      commitResendCount = 0
     }
     updateTimers(&effects)
   }
 
   private mutating func resume(_ effects: inout [Effect]) {
-    replicaTimers.forget()
-    if recovery != nil { return askToRecover(&effects) }
+    replicaTimers.resetAfterCrash()
+    if recovery != nil { return broadcastRecovery(&effects) }
     // Request any missed entries at once, because no message may reveal the gap for a long time
     // (not in the paper).
-    if status == .normal { ask(view, after: end, &effects) }
+    if status == .normal { requestState(view, after: logEnd, &effects) }
   }
 
-  func write(_ effects: inout [Effect]) {
+  func persistView(_ effects: inout [Effect]) {
     effects.append(
-      .write(.benign(.view(view, isNormal: status == .normal, lastNormal: lastNormal))))
+      .write(.benign(.view(view, isNormal: status == .normal, lastNormal: lastNormalView))))
   }
 }

@@ -8,7 +8,7 @@ struct DeliveryEvent: Sendable {
   enum Change: Sendable {
     /// A new copy is in flight or held. If the network has duplicated it, `original` is the other copy.
     case sent(DeliveryStatus, original: Int?)
-    case became(DeliveryStatus)
+    case statusChanged(DeliveryStatus)
     case altered
     /// The recipient decides on a message that it had buffered (§4.4).
     case judgedLater(RuleResult)
@@ -27,7 +27,7 @@ struct DeliveryEvent: Sendable {
 
   /// Extracts the delivery change from a trace event; fails if the event is not about a message.
   init?(_ event: TraceEvent) {
-    switch event.kind.ofEither {
+    switch event.kind.unwrappingTwin {
     case .send(let id, let m, let from, let node, let due):
       (copy, message, to, change) = (
         (id, from), m, node, .sent(DeliveryStatus(due: due), original: nil)
@@ -37,26 +37,26 @@ struct DeliveryEvent: Sendable {
         (id, from), m, node, .sent(DeliveryStatus(due: due), original: original)
       )
     case .hold(let id, let m, let from, let node):
-      (copy, message, to, change) = ((id, from), m, node, .became(.held))
+      (copy, message, to, change) = ((id, from), m, node, .statusChanged(.held))
     case .release(let id, let m, let from, let node, let due):
-      (copy, message, to, change) = ((id, from), m, node, .became(DeliveryStatus(due: due)))
+      (copy, message, to, change) = ((id, from), m, node, .statusChanged(DeliveryStatus(due: due)))
     case .drop(let id, let m, let from, let node, let loss):
-      (copy, message, to, change) = ((id, from), m, node, .became(.lost(loss)))
+      (copy, message, to, change) = ((id, from), m, node, .statusChanged(.lost(loss)))
     case .receive(let id, let m, let from, let node, let result):
-      (copy, message, to, change) = ((id, from), m, node, .became(.judged(result)))
+      (copy, message, to, change) = ((id, from), m, node, .statusChanged(.judged(result)))
     case .alter(let id, let m, let from, let node, _):
       (copy, message, to, change) = ((id, from), m, node, .altered)
     case .observed(let node, .judgedLater(let m, let result)):
       (copy, message, to, change) = (nil, m, node, .judgedLater(result))
     default: return nil
     }
-    (isAtTwin, step, time) = (event.kind.isOfTwin, event.step, event.time)
+    (isAtTwin, step, time) = (event.kind.isAtTwin, event.step, event.time)
   }
 
   /// The delivery status after this event, or nil if the event does not change it.
   var status: DeliveryStatus? {
     switch change {
-    case .sent(let status, _), .became(let status): status
+    case .sent(let status, _), .statusChanged(let status): status
     case .judgedLater(let result): .judged(result)
     case .altered: nil
     }
@@ -70,7 +70,7 @@ enum ResendCause {
   case idleTimer
 
   init?(_ event: TraceEvent) {
-    switch event.kind.ofEither {
+    switch event.kind.unwrappingTwin {
     case .timerFired(_, .resend): self = .timer
     case .receive(_, .status, _, _, _): self = .status
     case .timerFired(_, .idle): self = .idleTimer

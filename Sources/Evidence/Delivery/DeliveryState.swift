@@ -25,24 +25,25 @@ package struct DeliveryState: Hashable, Sendable {
     switch event.change {
     case .altered: return isAltered = true
     case .judgedLater(let result): laterVerdict = result
-    case .sent(let new, _), .became(let new):
-      (status, isAtTwin) = (new, event.isAtTwin)
-      arrival = new.hasArrived || new == .lost(.crashed) ? event.time : new.arrives
+    case .sent(let newStatus, _), .statusChanged(let newStatus):
+      (status, isAtTwin) = (newStatus, event.isAtTwin)
+      arrival =
+        newStatus.hasArrived || newStatus == .lost(.crashed) ? event.time : newStatus.arrivalTime
     }
     (step, time) = (event.step, event.time)
   }
 
   /// The status with the recipient's latest verdict.
-  package var latest: DeliveryStatus { laterVerdict.map(DeliveryStatus.judged) ?? status }
+  package var latestStatus: DeliveryStatus { laterVerdict.map(DeliveryStatus.judged) ?? status }
 
   /// The rule result that made the recipient buffer the message; nil unless the message is still
   /// buffered.
   var deferral: RuleResult? {
-    if case .judged(let result) = latest, result.isDeferred { result } else { nil }
+    if case .judged(let result) = latestStatus, result.isDeferred { result } else { nil }
   }
 
   /// Whether the status and verdict can no longer change.
-  package var isFinal: Bool { status.isLast && deferral == nil }
+  package var isFinal: Bool { status.isFinal && deferral == nil }
 
   /// Whether `verdict`, a decision on a buffered message, applies to this copy.
   func isDecided(by verdict: DeliveryEvent) -> Bool {

@@ -25,7 +25,7 @@ public enum DeliveryStatus: Hashable, Sendable {
 
   /// A delivery status without its details; each category is displayed as one symbol.
   package enum Category: Hashable, Sendable, CaseIterable {
-    case onItsWay, held, counts, kept, refused, lost
+    case inFlight, held, counted, kept, rejected, lost
     /// The message arrived but had no effect, for example as a duplicate or after the quorum was
     /// reached.
     case late
@@ -36,47 +36,49 @@ public enum DeliveryStatus: Hashable, Sendable {
     case unknown
 
     /// Whether the message can still arrive.
-    public var isPending: Bool { self == .onItsWay || self == .held }
+    public var isPending: Bool { self == .inFlight || self == .held }
     /// Whether the status is known and the message is neither in flight nor held.
-    package var isLast: Bool { !isPending && self != .unknown }
+    package var isFinal: Bool { !isPending && self != .unknown }
     /// Whether the message has reached its recipient.
-    package var hasArrived: Bool { [.counts, .kept, .late, .refused].contains(self) }
+    package var hasArrived: Bool { [.counted, .kept, .late, .rejected].contains(self) }
   }
 
-  package var mark: Category {
+  package var category: Category {
     switch self {
     case .unsent, .gone: .absent
-    case .own: .counts
-    case .onItsWay: .onItsWay
+    case .own: .counted
+    case .onItsWay: .inFlight
     case .held: .held
     case .lost(let loss): loss == .withheld ? .withheld : .lost
-    case .judged(let finding): finding.mark
+    case .judged(let result): result.deliveryCategory
     case .unknown: .unknown
     }
   }
 
   /// The result of the rule that rejected the message, or nil if the message was not rejected.
-  package var refusal: RuleResult? {
-    if case .judged(let finding) = self, finding.verdict == .refused { finding } else { nil }
+  package var rejection: RuleResult? {
+    if case .judged(let result) = self, result.verdict == .refused { result } else { nil }
   }
 
   /// The scheduled arrival time, or nil if the message is not in flight.
-  package var arrives: Instant? { if case .onItsWay(let instant) = self { instant } else { nil } }
+  package var arrivalTime: Instant? {
+    if case .onItsWay(let instant) = self { instant } else { nil }
+  }
 
   /// Whether the message has reached its recipient.
   package var hasArrived: Bool { if case .judged = self { true } else { false } }
 
   /// Whether the message can still arrive.
-  public var isPending: Bool { mark.isPending }
+  public var isPending: Bool { category.isPending }
 
   /// Whether the status is known and the message is neither in flight nor held.
-  package var isLast: Bool { mark.isLast }
+  package var isFinal: Bool { category.isFinal }
 }
 
 extension RuleResult {
   /// Whether the result accepts a PREPARE or COMMIT that arrived after the quorum was reached
   /// (§4.2).
-  package var isSpareVote: Bool {
+  package var isSurplusVote: Bool {
     guard verdict == .accepted, rule == .prepareCounts || rule == .commitCounts,
       let have = values[.have], let need = values[.need]
     else { return false }
@@ -100,11 +102,11 @@ extension RuleResult {
   }
 
   /// The delivery status that corresponds to this rule result.
-  package var mark: DeliveryStatus.Category {
+  package var deliveryCategory: DeliveryStatus.Category {
     switch verdict {
-    case .accepted: isSpareVote ? .late : .counts
+    case .accepted: isSurplusVote ? .late : .counted
     case .kept: .kept
-    case .refused: .refused
+    case .refused: .rejected
     case .notYet, .nothingNew: .late
     }
   }

@@ -11,7 +11,7 @@ public struct SentMessage: Hashable, Sendable {
   /// The copies in order of ID, so network duplicates come last.
   public internal(set) var copies: [SentCopy]
   /// The last step up to which all events of the copies are known.
-  public internal(set) var followed: Int
+  public internal(set) var lastTrackedStep: Int
 
   public func copy(_ id: Int) -> SentCopy? { copies.first { $0.id == id } }
 }
@@ -24,11 +24,11 @@ public struct SentCopy: Hashable, Sendable {
   /// copy.
   public let original: Int?
   /// The message as it was sent, before any alteration.
-  public let sent: Message
+  public let originalMessage: Message
   /// Every event that concerns the copy, in order, including its duplication.
   public private(set) var traceEvents: [TraceEvent] = []
   /// The time at which the copy arrived or was lost; nil while it can still arrive.
-  public private(set) var decided: Instant?
+  public private(set) var finalStatusTime: Instant?
   private(set) var state: DeliveryState = DeliveryState()
 
   mutating func add(_ traceEvent: TraceEvent, _ event: DeliveryEvent) {
@@ -36,7 +36,7 @@ public struct SentCopy: Hashable, Sendable {
     // A duplication changes only the new copy.
     if case .sent(_, original: id) = event.change { return }
     state.apply(event)
-    if decided == nil, status.isLast { decided = event.time }
+    if finalStatusTime == nil, status.isFinal { finalStatusTime = event.time }
   }
 
   /// The current delivery status of the copy.
@@ -48,7 +48,7 @@ public struct SentCopy: Hashable, Sendable {
   }
 
   /// The current content of the copy, after any alterations.
-  public var message: Message { state.message ?? sent }
+  public var message: Message { state.message ?? originalMessage }
 
   /// The user's most recent alteration of the copy, if any.
   public var alteration: Alteration? {
@@ -69,7 +69,7 @@ public struct SentCopy: Hashable, Sendable {
 
 extension TraceEvent.Kind {
   /// The message copy that this event sends, creates as a duplicate, or withholds at its sender.
-  var leaving: (id: Int, of: Int?, message: Message, from: Principal, to: Principal)? {
+  var outgoingCopy: (id: Int, of: Int?, message: Message, from: Principal, to: Principal)? {
     switch self {
     case .send(let id, let message, let from, let to, _): (id, nil, message, from, to)
     case .duplicate(let id, let original, let message, let from, let to, _):

@@ -13,19 +13,19 @@ package struct DiagramIndex: Sendable {
   /// view change with traffic, the oldest sequence number with traffic, the newest subject.
   package private(set) var current: Subject?
   /// For each subject, the indices of its records.
-  private var members: [Subject: [Int]] = [:]
+  private var recordIndices: [Subject: [Int]] = [:]
   private let records: ArraySlice<MessageLog.Record>
   private let step: Int
 
   package init(_ log: MessageLog, in world: World) {
-    (records, step) = (log.past, log.step)
+    (records, step) = (log.pastRecords, log.step)
     // Maps a request (with its replies) or a checkpoint to the sequence number whose diagram
     // includes it.
-    var owners: [Subject: Subject] = [:]
+    var parentSubjects: [Subject: Subject] = [:]
     var batches: [Digest: Batch] = [:]
     var (active, replying): (Set<Subject>, Set<Subject>) = ([], [])
-    var housekeeping: Burst = Burst(pause: .seconds(5), named: Subject.housekeeping)
-    var catchUp: Burst = Burst(pause: .seconds(1), named: Subject.catchUp)
+    var housekeeping: Burst = Burst(pause: .seconds(5), makeSubject: Subject.housekeeping)
+    var catchUp: Burst = Burst(pause: .seconds(1), makeSubject: Subject.catchUp)
     for index in records.indices {
       let record: MessageLog.Record = records[index]
       let state: MessageLog.Record.State = record.state(at: step)
@@ -34,11 +34,11 @@ package struct DiagramIndex: Sendable {
       // answers a STATUS.
       let isHousekeeping: Bool =
         kind == .decided
-        ? state.fate.mark == .late
+        ? state.status.category == .late
         : kind == .status || kind == .newKey
-          || record.isRepeat && (state.fate.mark != .counts || kind == .request)
+          || record.isResend && (state.status.category != .counted || kind == .request)
       guard !isHousekeeping, var subject = record.subject,
-        kind != .decided || owners[subject] != nil
+        kind != .decided || parentSubjects[subject] != nil
       else {
         if log.isComplete {
           add(index, to: isHousekeeping ? housekeeping.subject(record) : catchUp.subject(record))
@@ -48,87 +48,94 @@ package struct DiagramIndex: Sendable {
       if case .sequence(let n, _) = subject {
         var batch: Batch? = state.message.proposedBatch
         if let batch { batches[batch.digest] = batch }
-        if members[subject] == nil {
-          owners[.checkpoint(n)] = subject
-          members[subject] = []
+        if recordIndices[subject] == nil {
+          parentSubjects[.checkpoint(n)] = subject
+          recordIndices[subject] = []
           subjects.append(subject)
           // A NEW-VIEW re-proposes by digest.
           batch = batch ?? state.message.digest.flatMap { batches[$0] }
         }
         for request in batch?.requests ?? [] {
-          let own: Subject = .request(request.client, request.timestamp)
-          owners[own] = subject
-          if let copies = members.removeValue(forKey: own) { members[subject]? += copies }
+          let requestSubject: Subject = .request(request.client, request.timestamp)
+          parentSubjects[requestSubject] = subject
+          if let copies = recordIndices.removeValue(forKey: requestSubject) {
+            recordIndices[subject]? += copies
+          }
         }
-      } else if let owner = owners[subject] {
+      } else if let parentSubject = parentSubjects[subject] {
         // A request resent after its proposal did not cause that proposal, so it stays out of the
         // proposal's diagram.
         if case .request(let request) = state.message {
           if log.isComplete { add(index, to: .retransmission(request.client, request.timestamp)) }
           continue
         }
-        subject = owner
-      } else if members[subject] == nil {
+        subject = parentSubject
+      } else if recordIndices[subject] == nil {
         subjects.append(subject)
       }
-      members[subject, default: []].append(index)
-      if state.step == step || state.fate.mark == .onItsWay {
+      recordIndices[subject, default: []].append(index)
+      if state.step == step || state.status.category == .inFlight {
         if case .replica(let id) = record.to, world.isCrashed(id) { continue }
         if state.message.kind == .reply { replying.insert(subject) } else { active.insert(subject) }
       }
     }
-    subjects = subjects.filter { members[$0] != nil }
-    let violated: Subject? = log.violatedSequence(at: step).flatMap { n in
+    subjects = subjects.filter { recordIndices[$0] != nil }
+    let violatedSubject: Subject? = log.violatedSequence(at: step).flatMap { n in
       subjects.last { $0.sequence == n }
     }
     current =
-      violated ?? Self.choose(among: subjects.filter(active.contains)) ?? subjects.first(
+      violatedSubject ?? Self.choose(among: subjects.filter(active.contains)) ?? subjects.first(
         where: replying.contains) ?? subjects.last
   }
 
   /// Groups consecutive messages into one diagram until there is a pause or the diagram is full.
   private struct Burst {
-    static let longest: Int = 200
+    static let maxMessages: Int = 200
 
     let pause: Duration
-    let named: (Instant) -> Subject
+    let makeSubject: (Instant) -> Subject
     var times: ClosedRange<Instant>?
     var count: Int = 0
 
     mutating func subject(_ record: MessageLog.Record) -> Subject {
-      var start: Instant = record.sent
-      if let times, record.sent <= times.upperBound + (count < Self.longest ? pause : .seconds(0)) {
+      var start: Instant = record.sendTime
+      if let times,
+        record.sendTime <= times.upperBound + (count < Self.maxMessages ? pause : .seconds(0))
+      {
         start = times.lowerBound
       } else {
         count = 0
       }
-      (times, count) = (start...record.sent, count + 1)
-      return named(start)
+      (times, count) = (start...record.sendTime, count + 1)
+      return makeSubject(start)
     }
   }
 
   private mutating func add(_ index: Int, to subject: Subject) {
-    if members[subject] == nil { subjects.append(subject) }
-    members[subject, default: []].append(index)
+    if recordIndices[subject] == nil { subjects.append(subject) }
+    recordIndices[subject, default: []].append(index)
   }
 
   /// Chooses which subject with traffic to show: the latest view change, or else the oldest subject
   /// that is not a request.
-  package static func choose(among busy: [Subject]) -> Subject? {
-    if let change = busy.last(where: { if case .viewChange = $0 { true } else { false } }) {
+  package static func choose(among activeSubjects: [Subject]) -> Subject? {
+    if let change = activeSubjects.last(where: { if case .viewChange = $0 { true } else { false } })
+    {
       return change
     }
-    return busy.first { if case .request = $0 { false } else { true } }
+    return activeSubjects.first { if case .request = $0 { false } else { true } }
   }
 
   /// Returns the diagram of a subject, which has only lines and columns if there are no messages.
   ///
   /// Messages whose state last changed before `firstStep` are left out.
-  package func diagram(of subject: Subject, in world: World, since first: Int = 0) -> MessageDiagram
+  package func diagram(of subject: Subject, in world: World, since firstStep: Int = 0)
+    -> MessageDiagram
   {
-    let arrows: [MessageDiagram.Arrow] = (members[subject] ?? []).sorted().compactMap { index in
+    let arrows: [MessageDiagram.Arrow] = (recordIndices[subject] ?? []).sorted().compactMap {
+      index in
       let state: MessageLog.Record.State = records[index].state(at: step)
-      return state.step < first ? nil : records[index].arrow(in: state)
+      return state.step < firstStep ? nil : records[index].arrow(in: state)
     }
     var columns: [Message.Kind] = subject.columns(for: arrows.map(\.message), under: world.settings)
     var digests: [Digest] = []
@@ -145,17 +152,17 @@ package struct DiagramIndex: Sendable {
       digests.count < 2
       ? []
       : digests.filter { digest in
-        arrows.allSatisfy { $0.message.requestDigest != digest || $0.fate.mark == .refused }
+        arrows.allSatisfy { $0.message.requestDigest != digest || $0.status.category == .rejected }
       }
     digests = digests.filter { !rejected.contains($0) } + rejected
     let clients: [Principal] = world.clients.map { Principal.client($0.id) }.filter { client in
       arrows.contains { $0.from == client || $0.to == client }
     }
     let latency: Duration = max(world.configuration.mostLatency, Duration(microseconds: 1))
-    let start: Instant = arrows.first?.sent ?? world.now
+    let start: Instant = arrows.first?.sendTime ?? world.now
     // The time axis starts out long enough for a fault-free run, so that its scale seldom changes.
     let usualEnd: Instant = start + Duration(microseconds: latency.microseconds * columns.count)
-    let end: Instant = arrows.reduce(usualEnd) { max($0, $1.arrival ?? $1.sent + latency) }
+    let end: Instant = arrows.reduce(usualEnd) { max($0, $1.arrival ?? $1.sendTime + latency) }
     return MessageDiagram(
       subject: subject, nodes: clients + world.machines.map(Principal.replica), columns: columns,
       arrows: arrows, digests: digests, times: start...end, usualLatency: latency,

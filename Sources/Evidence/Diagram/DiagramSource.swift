@@ -26,9 +26,9 @@ package struct DiagramSource: Sendable {
   package let firstView: View
   private let principals: [Principal]
   /// The history of health changes of each node, indexed like `principals`.
-  private var changes: [[Health]]
+  private var healthChanges: [[Health]]
   /// The last recorded step of the source history.
-  private var recorded: Int
+  private var lastRecordedStep: Int
 
   /// Starts recording at the current step of `history`, and labels that step `step`.
   package init(_ history: History, at step: Int) {
@@ -37,38 +37,40 @@ package struct DiagramSource: Sendable {
     firstView =
       world.machines.compactMap(world.viewStatus).filter(\.isActive).map(\.view).max() ?? View(0)
     principals = world.machines.map(Principal.replica) + world.clients.map { .client($0.id) }
-    changes = principals.map { [Health(of: $0, in: world, at: step)] }
-    recorded = history.step
+    healthChanges = principals.map { [Health(of: $0, in: world, at: step)] }
+    lastRecordedStep = history.step
   }
 
   /// Records what has happened since the last call, all under one step number.
   ///
   /// This lets a mirrored simulation use the step numbers of the history that it follows.
   package mutating func follow(_ history: History, at step: Int) {
-    guard recorded < history.step else { return }
+    guard lastRecordedStep < history.step else { return }
     let world: World = history.world
-    history.visit(recorded + 1...history.step) { own in
-      let events: [TraceEvent] = own.map { TraceEvent(step: step, time: $0.time, kind: $0.kind) }
+    history.visit(lastRecordedStep + 1...history.step) { originalEvents in
+      let events: [TraceEvent] = originalEvents.map {
+        TraceEvent(step: step, time: $0.time, kind: $0.kind)
+      }
       log.append(events, at: step, in: world.settings.protocol)
       rows.append(events)
     }
-    recorded = history.step
+    lastRecordedStep = history.step
     for (index, node) in principals.enumerated() {
-      let last: Health = changes[index][changes[index].count - 1]
+      let last: Health = healthChanges[index][healthChanges[index].count - 1]
       if Health(of: node, in: world, at: last.step) != last {
-        changes[index].append(Health(of: node, in: world, at: step))
+        healthChanges[index].append(Health(of: node, in: world, at: step))
       }
     }
   }
 
   /// Returns a node's initial health, followed by every change.
   package func health(of node: Principal) -> [Health] {
-    principals.firstIndex(of: node).map { changes[$0] } ?? []
+    principals.firstIndex(of: node).map { healthChanges[$0] } ?? []
   }
 
   /// Returns a node's health at `step`, or nil if the node is not in the cluster.
   package func health(of node: Principal, at step: Int) -> Health? {
-    let all: [Health] = health(of: node)
-    return all.last { $0.step <= step } ?? all.first
+    let entries: [Health] = health(of: node)
+    return entries.last { $0.step <= step } ?? entries.first
   }
 }

@@ -59,23 +59,23 @@ package struct MessageDiagram: Hashable, Sendable {
     package let message: Message
     package let from: Principal
     package let to: Principal
-    package let sent: Instant
+    package let sendTime: Instant
     /// The actual or scheduled arrival time; nil if the message is held or was lost in transit.
     package let arrival: Instant?
-    package let fate: DeliveryStatus
+    package let status: DeliveryStatus
 
     /// Whether the message is a vote that does not count because the recipient accepted a different
     /// request.
     package var isVoteForOtherRequest: Bool {
-      if case .judged(let result) = fate { result.rule == .voteForOtherDigest } else { false }
+      if case .judged(let result) = status { result.rule == .voteForOtherDigest } else { false }
     }
 
     /// Returns the fraction of the arrow, from 0 to 1, that is drawn at `instant`.
     ///
     /// The arrow of a message that does not arrive ends short of its recipient.
     package func extent(at instant: Instant) -> Double {
-      guard instant >= sent else { return 0 }
-      return arrival.map { instant.fraction(from: sent, to: $0) } ?? 0.85
+      guard instant >= sendTime else { return 0 }
+      return arrival.map { instant.fraction(from: sendTime, to: $0) } ?? 0.85
     }
   }
 
@@ -113,7 +113,8 @@ package struct MessageDiagram: Hashable, Sendable {
     guard axis == .time else {
       return span(ofColumn: column(of: arrow.message) ?? 0)
     }
-    return position(of: arrow.sent)...position(of: arrow.arrival ?? arrow.sent + usualLatency)
+    return position(
+      of: arrow.sendTime)...position(of: arrow.arrival ?? arrow.sendTime + usualLatency)
   }
 
   package func span(ofColumn index: Int) -> ClosedRange<Double> {
@@ -125,19 +126,21 @@ package struct MessageDiagram: Hashable, Sendable {
   }
 
   /// Returns the arrow's digest if the diagram has conflicting digests, and otherwise nil.
-  package func side(of arrow: Arrow) -> Digest? {
+  package func competingDigest(of arrow: Arrow) -> Digest? {
     digests.count > 1 ? digests.first { $0 == arrow.message.digest } : nil
   }
 
   /// Whether an arrow carries a digest that conflicts with the diagram's first digest.
-  package func isRival(_ arrow: Arrow) -> Bool { side(of: arrow).map { $0 != digests[0] } ?? false }
+  package func isConflicting(_ arrow: Arrow) -> Bool {
+    competingDigest(of: arrow).map { $0 != digests[0] } ?? false
+  }
 }
 
 extension MessageDiagram.Subject {
   /// Creates the subject of a message; fails for STATUS, state transfer and recovery, which the
   /// Diagram tab does not show.
-  init?(_ message: Message, in known: ReplicationProtocol) {
-    switch (message, message.kind.role(in: known), message.view, message.sequence) {
+  init?(_ message: Message, in replicationProtocol: ReplicationProtocol) {
+    switch (message, message.kind.role(in: replicationProtocol), message.view, message.sequence) {
     case (.request(let request), _, _, _): self = .request(request.client, request.timestamp)
     case (.reply(let reply), _, _, _): self = .request(reply.client, reply.timestamp)
     case (.read(let read), _, _, _): self = .request(read.request.client, read.request.timestamp)
@@ -161,12 +164,13 @@ extension MessageDiagram.Subject {
       return settings.usesMACs
         ? [.viewChange, .viewChangeAck, .newView] : settings.protocol.viewChangeKinds
     case .request, .sequence:
-      var ordered: [Message.Kind] = settings.protocol.normalCaseKinds
+      var orderingKinds: [Message.Kind] = settings.protocol.normalCaseKinds
       if settings.executesTentatively, !messages.contains(where: { $0.replyKind == .committed }) {
-        ordered.removeLast()
+        orderingKinds.removeLast()
       }
       let reads: Int = messages.count { $0.kind == .read || $0.replyKind == .read }
-      return reads == 0 ? ordered : [.read, .reply] + (reads == messages.count ? [] : ordered)
+      return reads == 0
+        ? orderingKinds : [.read, .reply] + (reads == messages.count ? [] : orderingKinds)
     }
   }
 }

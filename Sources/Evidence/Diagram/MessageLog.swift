@@ -16,12 +16,12 @@ package struct MessageLog: Sendable {
       let message: Message
       private(set) var delivery: DeliveryState
 
-      init(_ event: DeliveryEvent, after earlier: DeliveryState = DeliveryState()) {
-        (step, message, delivery) = (event.step, event.message, earlier)
+      init(_ event: DeliveryEvent, after previousState: DeliveryState = DeliveryState()) {
+        (step, message, delivery) = (event.step, event.message, previousState)
         delivery.apply(event)
       }
 
-      var fate: DeliveryStatus { delivery.latest }
+      var status: DeliveryStatus { delivery.latestStatus }
       var arrival: Instant? { delivery.arrival }
     }
 
@@ -29,29 +29,30 @@ package struct MessageLog: Sendable {
     let from: Principal
     let to: Principal
     let step: Int
-    let sent: Instant
+    let sendTime: Instant
     /// The diagram that the message belongs to; nil for background messages, which only a complete
     /// log keeps.
     let subject: MessageDiagram.Subject?
     /// Whether a resend timer or a STATUS caused the message; in a complete log, heartbeats count
     /// too.
-    let isRepeat: Bool
+    let isResend: Bool
     var states: [State]
 
     func state(at step: Int) -> State { states.last { $0.step <= step } ?? states[0] }
 
     func arrow(in state: State) -> MessageDiagram.Arrow {
       MessageDiagram.Arrow(
-        id: id, message: state.message, from: from, to: to, sent: sent, arrival: state.arrival,
-        fate: state.fate)
+        id: id, message: state.message, from: from, to: to, sendTime: sendTime,
+        arrival: state.arrival,
+        status: state.status)
     }
   }
 
   /// The records in order of message ID; some may be later than the current step.
   private var records: [Record] = []
-  private var trail: HistoryCursor = HistoryCursor()
+  private var cursor: HistoryCursor = HistoryCursor()
   /// The steps that `records` covers.
-  private var covered: Range<Int> = 1..<1
+  private var coveredSteps: Range<Int> = 1..<1
   private(set) var step: Int = 0
   private var ledger: CostLedger = CostLedger()
   /// The sequence number at which an invariant was violated, by step.
@@ -71,20 +72,22 @@ package struct MessageLog: Sendable {
   }
 
   /// Adds the events of one step to a complete log.
-  mutating func append(_ events: [TraceEvent], at step: Int, in known: ReplicationProtocol) {
+  mutating func append(
+    _ events: [TraceEvent], at step: Int, in replicationProtocol: ReplicationProtocol
+  ) {
     self.step = step
-    add(events, known)
+    add(events, replicationProtocol)
   }
 
   /// Returns each state of message copy `id` with the step at which it began; empty if the copy is
   /// not in the log.
   package func states(of id: Int) -> [(step: Int, arrow: MessageDiagram.Arrow)] {
-    guard let place = place(of: id) else { return [] }
-    return records[place].states.map { ($0.step, records[place].arrow(in: $0)) }
+    guard let index = recordIndex(of: id) else { return [] }
+    return records[index].states.map { ($0.step, records[index].arrow(in: $0)) }
   }
 
   /// The records up to the current step.
-  var past: ArraySlice<Record> { records[..<records.partitionPoint { $0.step > step }] }
+  var pastRecords: ArraySlice<Record> { records[..<records.partitionPoint { $0.step > step }] }
 
   /// Updates the log to the current step of `history`.
   package mutating func follow(_ history: History) {
@@ -94,19 +97,21 @@ package struct MessageLog: Sendable {
     let count: Int = history.world.settings.machineCount
     let window: Int =
       history.world.supports(.certificates) ? max(16 * count * count, 512) : 64 * count
-    let first: Int = max(step / window - 1, 0) * window + 1
-    if trail.turn(to: history) < covered.upperBound - 1 || !covered.contains(first) {
-      (records, covered, ledger, violations) = ([], first..<first, CostLedger(), [:])
-    } else if first > covered.lowerBound {
-      records.removeFirst(records.partitionPoint { $0.step >= first })
-      ledger.forget(before: first)
-      violations = violations.filter { $0.key >= first }
+    let firstStep: Int = max(step / window - 1, 0) * window + 1
+    if cursor.adoptPath(of: history) < coveredSteps.upperBound - 1
+      || !coveredSteps.contains(firstStep)
+    {
+      (records, coveredSteps, ledger, violations) = ([], firstStep..<firstStep, CostLedger(), [:])
+    } else if firstStep > coveredSteps.lowerBound {
+      records.removeFirst(records.partitionPoint { $0.step >= firstStep })
+      ledger.forget(before: firstStep)
+      violations = violations.filter { $0.key >= firstStep }
     }
-    if covered.upperBound <= step {
-      let known: ReplicationProtocol = history.world.settings.protocol
-      history.visit(covered.upperBound...step) { add($0, known) }
+    if coveredSteps.upperBound <= step {
+      let replicationProtocol: ReplicationProtocol = history.world.settings.protocol
+      history.visit(coveredSteps.upperBound...step) { add($0, replicationProtocol) }
     }
-    covered = first..<max(covered.upperBound, step + 1)
+    coveredSteps = firstStep..<max(coveredSteps.upperBound, step + 1)
   }
 
   /// Returns the cost of a request so far, or nil if the request began before the steps that the
@@ -119,32 +124,38 @@ package struct MessageLog: Sendable {
   /// agreement.
   package func violatedSequence(at step: Int) -> SequenceNumber? { violations[step] }
 
-  private mutating func add(_ event: [TraceEvent], _ known: ReplicationProtocol) {
-    if known.hasCertificates, !isComplete { ledger.add(event) }
-    let cause: ResendCause? = event.first.flatMap(ResendCause.init)
-    let isRepeat: Bool =
-      cause == .idleTimer ? isComplete && known.toleratesOnlyCrashes : cause != nil
-    for traceEvent in event {
+  private mutating func add(_ events: [TraceEvent], _ replicationProtocol: ReplicationProtocol) {
+    if replicationProtocol.hasCertificates, !isComplete { ledger.add(events) }
+    let cause: ResendCause? = events.first.flatMap(ResendCause.init)
+    let isResend: Bool =
+      cause == .idleTimer ? isComplete && replicationProtocol.toleratesOnlyCrashes : cause != nil
+    for traceEvent in events {
       if case .violation(let violation) = traceEvent.kind, violation.sequence > .zero,
         violation.invariant == .agreement || violations[traceEvent.step] == nil
       {
         violations[traceEvent.step] = violation.sequence
       }
-      if let delivery = DeliveryEvent(traceEvent) { add(delivery, isRepeat: isRepeat, known) }
+      if let delivery = DeliveryEvent(traceEvent) {
+        add(delivery, isResend: isResend, replicationProtocol)
+      }
     }
   }
 
-  private mutating func add(_ event: DeliveryEvent, isRepeat: Bool, _ known: ReplicationProtocol) {
-    let subject: MessageDiagram.Subject? = MessageDiagram.Subject(event.message, in: known)
+  private mutating func add(
+    _ event: DeliveryEvent, isResend: Bool, _ replicationProtocol: ReplicationProtocol
+  ) {
+    let subject: MessageDiagram.Subject? = MessageDiagram.Subject(
+      event.message, in: replicationProtocol)
     guard isComplete || subject != nil && event.copy != nil else { return }
     if case .sent = event.change, let (id, from) = event.copy {
       return records.append(
         Record(
-          id: id, from: from, to: event.to, step: event.step, sent: event.time, subject: subject,
-          isRepeat: isRepeat, states: [Record.State(event)]))
+          id: id, from: from, to: event.to, step: event.step, sendTime: event.time,
+          subject: subject,
+          isResend: isResend, states: [Record.State(event)]))
     }
     let index: Int? =
-      if let id = event.copy?.id { place(of: id) } else {
+      if let id = event.copy?.id { recordIndex(of: id) } else {
         records.lastIndex { $0.state(at: .max).delivery.isDecided(by: event) }
       }
     guard let index else { return }
@@ -152,8 +163,8 @@ package struct MessageLog: Sendable {
       Record.State(event, after: records[index].state(at: .max).delivery))
   }
 
-  private func place(of id: Int) -> Int? {
-    let place: Int = records.partitionPoint { $0.id >= id }
-    return place < records.count && records[place].id == id ? place : nil
+  private func recordIndex(of id: Int) -> Int? {
+    let index: Int = records.partitionPoint { $0.id >= id }
+    return index < records.count && records[index].id == id ? index : nil
   }
 }

@@ -21,7 +21,7 @@ struct CostLedger: Sendable {
 
     let step: Int32
     /// The event's position within its step.
-    let place: Int32
+    let position: Int32
     /// The ID of the message copy.
     let id: Int32
     let kind: Message.Kind
@@ -30,77 +30,77 @@ struct CostLedger: Sendable {
   }
 
   /// The entries for proposals and votes, in order, keyed by batch digest.
-  private var ofDigests: [Digest: [Entry]] = [:]
-  private var ofRequests: [RequestName: [Entry]] = [:]
+  private var entriesByDigest: [Digest: [Entry]] = [:]
+  private var entriesByRequest: [RequestName: [Entry]] = [:]
   /// The batches that a request was seen in.
   private var batches: [RequestName: [Batch]] = [:]
   /// The steps at which a replica entered a view through a NEW-VIEW.
   private var viewChanges: [Int] = []
   /// The last step that was added.
-  private var latest: Int = 0
+  private var lastStep: Int = 0
 
   /// Adds the events of the next step.
   mutating func add(_ events: [TraceEvent]) {
-    for (place, event) in events.enumerated() { add(event, at: Int32(place)) }
-    latest = events.first?.step ?? latest
+    for (position, event) in events.enumerated() { add(event, at: Int32(position)) }
+    lastStep = events.first?.step ?? lastStep
   }
 
-  private mutating func add(_ event: TraceEvent, at place: Int32) {
+  private mutating func add(_ event: TraceEvent, at position: Int32) {
     func entry(_ action: Entry.Action, _ node: Principal, _ kind: Message.Kind, id: Int = 0)
       -> Entry
     {
       Entry(
-        step: Int32(clamping: event.step), place: place, id: Int32(truncatingIfNeeded: id),
+        step: Int32(clamping: event.step), position: position, id: Int32(truncatingIfNeeded: id),
         kind: kind, node: node, action: action)
     }
-    switch event.kind.ofEither {
+    switch event.kind.unwrappingTwin {
     case .send(let id, let message, let from, _, _):
       let reply: Reply.Kind? = if case .reply(let reply) = message { reply.kind } else { nil }
       let action: Entry.Action = .send(
         identity: message.author == from ? message.identity : nil,
         macCount: UInt8(message.macCount), reply: reply)
-      file(entry(action, from, message.kind, id: id), under: message)
+      record(entry(action, from, message.kind, id: id), under: message)
     case .duplicate(let id, let original, let message, let from, _, _):
       let action: Entry.Action = .duplicate(of: Int32(truncatingIfNeeded: original))
-      file(entry(action, from, message.kind, id: id), under: message)
+      record(entry(action, from, message.kind, id: id), under: message)
     case .receive(let id, let message, _, let to, let result):
       let action: Entry.Action = .receive(
         isSigned: message.authenticator.isEmpty, isRejected: result.verdict == .refused)
-      file(entry(action, to, message.kind, id: id), under: message)
+      record(entry(action, to, message.kind, id: id), under: message)
       guard case .prePrepare(_, let batch?) = message,
         result.verdict != .refused || [.requestsAuthentic, .onePrePrepare].contains(result.rule)
       else { return }
       for request in batch.requests {
         let isSigned: Bool = request.signature.authenticator.isEmpty
-        ofRequests[RequestName(request), default: []].append(
+        entriesByRequest[RequestName(request), default: []].append(
           entry(.checkEmbedded(isSigned: isSigned), to, .request))
       }
     case .observed(let client, .requested(let request)):
-      ofRequests[RequestName(request), default: []].append(entry(.request, client, .request))
+      entriesByRequest[RequestName(request), default: []].append(entry(.request, client, .request))
     case .observed(.client(let client), .accepted(let timestamp, _, _)):
-      ofRequests[RequestName(client, timestamp), default: []].append(
+      entriesByRequest[RequestName(client, timestamp), default: []].append(
         entry(.accept, .client(client), .reply))
     case .observed(_, .view(_, _, .some)): viewChanges.append(event.step)
     default: break
     }
   }
 
-  private mutating func file(_ entry: Entry, under message: Message) {
+  private mutating func record(_ entry: Entry, under message: Message) {
     switch message {
-    case .request(let request): ofRequests[RequestName(request), default: []].append(entry)
-    case .read(let read): ofRequests[RequestName(read.request), default: []].append(entry)
+    case .request(let request): entriesByRequest[RequestName(request), default: []].append(entry)
+    case .read(let read): entriesByRequest[RequestName(read.request), default: []].append(entry)
     case .reply(let reply):
-      ofRequests[RequestName(reply.client, reply.timestamp), default: []].append(entry)
+      entriesByRequest[RequestName(reply.client, reply.timestamp), default: []].append(entry)
     case .prePrepare(let prePrepare, let batch):
-      ofDigests[prePrepare.digest, default: []].append(entry)
-      if let batch, case .send = entry.action { note(batch) }
-    case .prepare(let prepare): ofDigests[prepare.digest, default: []].append(entry)
-    case .commit(let commit): ofDigests[commit.digest, default: []].append(entry)
+      entriesByDigest[prePrepare.digest, default: []].append(entry)
+      if let batch, case .send = entry.action { recordBatch(batch) }
+    case .prepare(let prepare): entriesByDigest[prepare.digest, default: []].append(entry)
+    case .commit(let commit): entriesByDigest[commit.digest, default: []].append(entry)
     default: break
     }
   }
 
-  private mutating func note(_ batch: Batch) {
+  private mutating func recordBatch(_ batch: Batch) {
     for request in batch.requests {
       let name: RequestName = RequestName(request)
       if batches[name]?.contains(where: { $0.digest == batch.digest }) != true {
@@ -110,55 +110,61 @@ struct CostLedger: Sendable {
   }
 
   mutating func forget(after step: Int) {
-    guard latest > step else { return }
+    guard lastStep > step else { return }
     keep(0...step)
-    latest = step
+    lastStep = step
   }
 
   mutating func forget(before step: Int) {
     keep(step...Int.max)
-    batches = batches.filter { ofRequests[$0.key] != nil }
+    batches = batches.filter { entriesByRequest[$0.key] != nil }
   }
 
   /// Removes all entries outside `steps`.
   ///
   /// The result does not depend on the dictionaries' iteration order.
   private mutating func keep(_ steps: ClosedRange<Int>) {
-    func cut(_ all: [Entry]) -> [Entry]? {
-      let kept: [Entry] = all.filter { steps.contains(Int($0.step)) }
+    func entriesInRange(_ entries: [Entry]) -> [Entry]? {
+      let kept: [Entry] = entries.filter { steps.contains(Int($0.step)) }
       return kept.isEmpty ? nil : kept
     }
-    ofDigests = ofDigests.compactMapValues(cut)
-    ofRequests = ofRequests.compactMapValues(cut)
+    entriesByDigest = entriesByDigest.compactMapValues(entriesInRange)
+    entriesByRequest = entriesByRequest.compactMapValues(entriesInRange)
     viewChanges = viewChanges.filter(steps.contains)
   }
 
   /// The step at which the client started a request; nil if the ledger does not hold that step.
   func start(of request: RequestName) -> Int? {
-    ofRequests[request]?.first { if case .request = $0.action { true } else { false } }
+    entriesByRequest[request]?.first { if case .request = $0.action { true } else { false } }
       .map { Int($0.step) }
   }
 
   func cost(of request: RequestName, upTo step: Int) -> RequestCost {
     var cost: RequestCost = RequestCost()
-    var entries: [Entry] = (ofRequests[request] ?? []).filter { $0.step <= step }
+    var entries: [Entry] = (entriesByRequest[request] ?? []).filter { $0.step <= step }
     for batch in batches[request] ?? [] {
-      let votes: [Entry] = (ofDigests[batch.digest] ?? []).filter { $0.step <= step }
-      if !votes.isEmpty { cost.messages.sharers = max(cost.messages.sharers, batch.requests.count) }
+      let votes: [Entry] = (entriesByDigest[batch.digest] ?? []).filter { $0.step <= step }
+      if !votes.isEmpty {
+        cost.messages.batchSize = max(cost.messages.batchSize, batch.requests.count)
+      }
       entries += votes
     }
-    entries.sort { ($0.step, $0.place) < ($1.step, $1.place) }
-    var made: Set<Int32> = []
+    entries.sort { ($0.step, $0.position) < ($1.step, $1.position) }
+    var authenticatedMessages: Set<Int32> = []
     var chain: MessageChain = MessageChain()
     for entry in entries {
       chain.add(entry)
       switch entry.action {
       case .send(let identity, let macCount, _):
         cost.messages.add(entry.kind)
-        guard let identity, made.insert(identity).inserted else { continue }
-        if macCount == 0 { cost.signatures.made += 1 } else { cost.macs.made += Int(macCount) }
+        guard let identity, authenticatedMessages.insert(identity).inserted else { continue }
+        if macCount == 0 {
+          cost.signatures.computed += 1
+        } else {
+          cost.macs.computed += Int(macCount)
+        }
       case .receive(let isSigned, _), .checkEmbedded(let isSigned):
-        if isSigned { cost.signatures.checked += 1 } else { cost.macs.checked += 1 }
+        if isSigned { cost.signatures.verified += 1 } else { cost.macs.verified += 1 }
       case .accept:
         cost.isAccepted = true
         // A READ needs no primary, so a view change does not affect its count of message delays.

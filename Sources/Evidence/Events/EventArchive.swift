@@ -30,7 +30,7 @@ public struct EventArchive: Sendable {
   /// The archived events of all visited steps, in order; some may be later than the current step.
   public private(set) var traceEvents: [TraceEvent] = []
 
-  private var trail = HistoryCursor()
+  private var cursor = HistoryCursor()
   /// For an archive of `strayVotes`, the indices in ``traceEvents`` of each topic's events, which
   /// avoid scanning a long run.
   private var positions: [Topic: [Int]] = [:]
@@ -53,29 +53,30 @@ public struct EventArchive: Sendable {
   ///
   /// One interval costs as much as one jump to a step, so the interface can catch up with a long
   /// branch between frames.
-  public mutating func follow(_ history: History, atMost parts: Int? = nil) {
-    let common = trail.common(with: history)
-    while let last = traceEvents.last, last.step > common {
+  public mutating func follow(_ history: History, atMost maxIntervals: Int? = nil) {
+    let lastCommonStep = cursor.lastCommonStep(with: history)
+    while let last = traceEvents.last, last.step > lastCommonStep {
       traceEvents.removeLast()
       if let topic = topic(of: last) { positions[topic]?.removeLast() }
     }
-    var trail = trail
-    trail.follow(history, atMost: parts) { those in
-      for traceEvent in those where isWanted(traceEvent.kind.ofEither, among: those) {
+    var cursor = cursor
+    cursor.follow(history, atMost: maxIntervals) { stepEvents in
+      for traceEvent in stepEvents
+      where shouldArchive(traceEvent.kind.unwrappingTwin, among: stepEvents) {
         if let topic = topic(of: traceEvent) {
           positions[topic, default: []].append(traceEvents.count)
         }
         traceEvents.append(traceEvent)
       }
     }
-    self.trail = trail
+    self.cursor = cursor
   }
 
   /// Returns the last visited step of the current branch, which may be later than the current step.
-  public func known(of history: History) -> Int { trail.common(with: history) }
+  public func lastVisitedStep(of history: History) -> Int { cursor.lastCommonStep(with: history) }
 
   /// Returns the archived vote and reply events for `topics` up to `step`, in order.
-  func strays(about topics: [Topic], upTo step: Int) -> [TraceEvent] {
+  func voteEvents(about topics: [Topic], upTo step: Int) -> [TraceEvent] {
     Set(topics).flatMap { positions[$0] ?? [] }.sorted().map { traceEvents[$0] }.filter {
       $0.step <= step
     }
@@ -84,8 +85,10 @@ public struct EventArchive: Sendable {
   private func topic(of traceEvent: TraceEvent) -> Topic? {
     guard subject == .strayVotes else { return nil }
     let message: Message? =
-      if case .observed(_, .judgedLater(let kept, _)) = traceEvent.kind.ofEither { kept } else {
-        traceEvent.kind.copy?.message
+      if case .observed(_, .judgedLater(let bufferedMessage, _)) = traceEvent.kind.unwrappingTwin {
+        bufferedMessage
+      } else {
+        traceEvent.kind.messageWithID?.message
       }
     if case .reply(let reply) = message {
       return .replies(RequestName(reply.client, reply.timestamp))
@@ -93,19 +96,21 @@ public struct EventArchive: Sendable {
     return message?.sequence.map(Topic.sequence)
   }
 
-  private func isWanted(_ kind: TraceEvent.Kind, among step: [TraceEvent]) -> Bool {
+  private func shouldArchive(_ kind: TraceEvent.Kind, among stepEvents: [TraceEvent]) -> Bool {
     switch subject {
     case .viewChanges:
       switch kind {
       case .send(_, .fetch, _, _, _), .fault(.rule), .write(_, .viewChange): return true
       case .send(_, let message, _, _, _) where message.kind == .accept:
-        return step.contains { if case .observed(_, .view) = $0.kind { true } else { false } }
+        return stepEvents.contains { if case .observed(_, .view) = $0.kind { true } else { false } }
       case .send(_, let message, _, _, _), .receive(_, let message, _, _, _),
         .drop(_, let message, _, _, _), .observed(_, .judgedLater(let message, _)),
         .hold(_, let message, _, _), .release(_, let message, _, _, _),
         .alter(_, let message, _, _, _), .duplicate(_, _, let message, _, _, _):
         if case .receive = kind, message.kind == .viewChangeAck { return true }
-        if case .benign(let other) = message { return other.isOfViewChange }
+        if case .benign(let crashTolerantMessage) = message {
+          return crashTolerantMessage.isViewChangeMessage
+        }
         return message.kind == .viewChange || message.kind == .newView
       case .observed(_, .view), .observed(_, .rolledBack), .crash, .restart: return true
       case .timerFired(_, let name): return name == .viewChange
@@ -113,10 +118,10 @@ public struct EventArchive: Sendable {
       }
     case .strayVotes:
       switch kind {
-      case .receive(_, let message, _, _, let finding),
-        .observed(_, .judgedLater(let message, let finding)):
+      case .receive(_, let message, _, _, let result),
+        .observed(_, .judgedLater(let message, let result)):
         return message.kind == .reply
-          || (finding.verdict != .accepted && (message.kind.isVote || message.kind == .checkpoint))
+          || (result.verdict != .accepted && (message.kind.isVote || message.kind == .checkpoint))
       case .drop(_, let message, _, _, _):
         return message.kind.isVote || message.kind == .checkpoint || message.kind == .reply
       default: return false
@@ -133,7 +138,7 @@ extension Message.Kind {
 
 extension CrashTolerantMessage {
   /// Whether the message belongs to a view change of VR or to phase 1 of Multi-Paxos.
-  var isOfViewChange: Bool {
+  var isViewChangeMessage: Bool {
     switch content {
     case .startViewChange, .doViewChange, .startView, .ask, .promise: true
     default: false

@@ -6,17 +6,17 @@ extension History {
   /// Returns the last index in ``recent`` below `end` whose step is a command or an event at
   /// `node`.
   package func recentEvent(at node: Principal, before end: Int) -> Int? {
-    recent[..<end].lastIndex { event in
+    recentEvents[..<end].lastIndex { event in
       guard let cause = event.first?.kind else { return false }
-      return if case .command = cause { true } else { cause.place == node }
+      return if case .command = cause { true } else { cause.participant == node }
     }
   }
 
   /// The IDs of the recent messages that were sent in answer to a STATUS.
   package var answersToStatus: Set<Int> {
     var answers: Set<Int> = []
-    for event in recent where event.count > 1 {
-      guard case .receive(_, .status, _, _, _) = event[0].kind.ofEither else { continue }
+    for event in recentEvents where event.count > 1 {
+      guard case .receive(_, .status, _, _, _) = event[0].kind.unwrappingTwin else { continue }
       for case .send(let id, let message, _, _, _) in event.map(\.kind)
       where message.kind != .status {
         answers.insert(id)

@@ -9,7 +9,7 @@ extension History {
 
   /// Whether the current step was housekeeping, such as a STATUS exchange that changed no protocol
   /// state.
-  package var isAfterHousekeeping: Bool { isHousekeeping(step, recent[...]) }
+  package var isAfterHousekeeping: Bool { isHousekeeping(step, recentEvents[...]) }
 
   /// Returns the last of `steps` that is not housekeeping or that satisfies `isStop`, or else the
   /// first of `steps`.
@@ -29,20 +29,22 @@ extension History {
     guard let event = events.last else { return false }
     guard let cause = event.first else { return skippedCommand(at: step) == nil }
     if event.contains(where: \.kind.changesState) { return false }
-    switch cause.kind.ofEither {
+    switch cause.kind.unwrappingTwin {
     case .drop: return true
     case .timerFired(_, .resend), .receive(_, .status, _, _, _):
       return !Self.repairsLoss(event, after: events.dropLast().suffix(Self.repeatWindow))
-    case .receive(_, let message, _, let recipient, let finding):
-      if finding.verdict == .nothingNew { return true }
-      return finding.rule == .relayRequest
+    case .receive(_, let message, _, let recipient, let result):
+      if result.verdict == .nothingNew { return true }
+      return result.rule == .relayRequest
         && Self.hasReceived(message, recipient, in: events.dropLast().suffix(Self.repeatWindow))
     default: return false
     }
   }
 
   /// Whether a step resends a message whose last copy was lost, over a link that lets it through.
-  private static func repairsLoss(_ event: [TraceEvent], after earlier: ArraySlice<[TraceEvent]>)
+  private static func repairsLoss(
+    _ event: [TraceEvent], after earlierSteps: ArraySlice<[TraceEvent]>
+  )
     -> Bool
   {
     var resent: Set<AddressedContent> = []
@@ -54,13 +56,14 @@ extension History {
         resent.remove(copy)
       }
     }
-    for traceEvent in earlier.reversed().lazy.flatMap({ $0.reversed() }) where !resent.isEmpty {
+    for traceEvent in earlierSteps.reversed().lazy.flatMap({ $0.reversed() }) where !resent.isEmpty
+    {
       guard let copy = AddressedContent(traceEvent.kind), resent.remove(copy) != nil else {
         continue
       }
       // A resend to a crashed replica is lost again, unless that replica has asked for it.
       if case .drop(_, _, _, _, let loss) = traceEvent.kind,
-        loss != .crashed || event[0].kind.copy?.message.author == copy.recipient
+        loss != .crashed || event[0].kind.messageWithID?.message.author == copy.recipient
       {
         return true
       }
@@ -73,9 +76,9 @@ extension History {
   ) -> Bool {
     for event in events.reversed() {
       switch event.first?.kind {
-      case .receive(_, message, _, node, let finding): return finding.verdict != .refused
+      case .receive(_, message, _, node, let result): return result.verdict != .refused
       // A restarted replica has forgotten its pending requests, so earlier copies do not count.
-      case .command where event.contains { $0.kind.place == node }: return false
+      case .command where event.contains { $0.kind.participant == node }: return false
       default: continue
       }
     }
@@ -85,9 +88,9 @@ extension History {
 
 extension TraceEvent.Kind {
   fileprivate var changesState: Bool {
-    switch ofEither {
+    switch unwrappingTwin {
     // Stepping down changes a Paxos leader's state, although it produces no write or ballot event.
-    case .observed(_, .held(let finding)): finding.rule == .stepDown && finding.verdict == .accepted
+    case .observed(_, .held(let result)): result.rule == .stepDown && result.verdict == .accepted
     case .observed(_, .judged): false
     case .observed, .write, .violation, .timerSet(_, .viewChange, _): true
     case .send(_, let message, _, _, _): message.kind == .fetch
@@ -105,7 +108,7 @@ private struct AddressedContent: Hashable {
   let recipient: Principal
 
   init?(_ event: TraceEvent.Kind) {
-    guard let message = event.copy?.message, let to = event.recipient else { return nil }
+    guard let message = event.messageWithID?.message, let to = event.recipient else { return nil }
     (kind, author, view, sequence) = (message.kind, message.author, message.view, message.sequence)
     recipient = to
   }

@@ -10,7 +10,7 @@ public import Simulation
 /// not count as sent.
 public struct MessageCostTracker: Sendable {
   private var ledger: CostLedger = CostLedger()
-  private var trail = HistoryCursor()
+  private var cursor = HistoryCursor()
 
   public init() {}
 
@@ -19,15 +19,15 @@ public struct MessageCostTracker: Sendable {
   ///
   /// One interval costs as much as one jump to a step, so the interface can catch up with a long
   /// branch between frames.
-  public mutating func follow(_ history: History, atMost parts: Int? = nil) {
-    ledger.forget(after: trail.common(with: history))
-    var trail = trail
-    trail.follow(history, atMost: parts) { ledger.add($0) }
-    self.trail = trail
+  public mutating func follow(_ history: History, atMost maxIntervals: Int? = nil) {
+    ledger.forget(after: cursor.lastCommonStep(with: history))
+    var cursor = cursor
+    cursor.follow(history, atMost: maxIntervals) { ledger.add($0) }
+    self.cursor = cursor
   }
 
   /// Returns the last visited step of the current branch, which may be later than the current step.
-  public func known(of history: History) -> Int { trail.common(with: history) }
+  public func lastVisitedStep(of history: History) -> Int { cursor.lastCommonStep(with: history) }
 
   /// Returns the numbers of messages sent for a request up to `step` of the tracked branch.
   public func cost(of request: RequestName, upTo step: Int) -> Cost {
@@ -49,7 +49,7 @@ public struct Cost: Hashable, Sendable {
   public private(set) var commits = 0
   public private(set) var replies = 0
   /// The number of requests in the batch, which share its proposals and votes.
-  public internal(set) var sharers = 1
+  public internal(set) var batchSize = 1
 
   public var total: Int { reads + requests + prePrepares + prepares + commits + replies }
 

@@ -8,10 +8,10 @@ public struct RequestCost: Hashable, Sendable {
     /// The number of signatures or MACs computed.
     ///
     /// A multicast needs one signature, or one MAC per receiver; an identical resend needs none.
-    public internal(set) var made: Int = 0
+    public internal(set) var computed: Int = 0
     /// The number of signatures or MACs verified: one per received message, plus one when a backup
     /// checks the request in a PRE-PREPARE.
-    public internal(set) var checked: Int = 0
+    public internal(set) var verified: Int = 0
   }
 
   public internal(set) var messages: Cost = Cost()

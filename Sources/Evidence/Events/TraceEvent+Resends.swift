@@ -6,7 +6,7 @@ extension TraceEvent.Kind {
   /// its step.
   package func isResend(after cause: TraceEvent.Kind) -> Bool {
     guard case .send(_, let message, _, _, _) = self else { return false }
-    switch cause.ofEither {
+    switch cause.unwrappingTwin {
     case .timerFired(_, .resend):
       // In PBFT the resend timer repeats only the VIEW-CHANGE; any other message that it triggers
       // is new.

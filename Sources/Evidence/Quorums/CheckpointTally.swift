@@ -9,33 +9,33 @@ package struct CheckpointTally: Hashable, Sendable {
   /// They must match the replica's own digest or, if it has none, the most common digest.
   package let tally: QuorumTally
   /// The number of CHECKPOINTs with a different digest.
-  package let others: Int
+  package let conflictingCount: Int
   /// Whether the replica has taken this checkpoint itself, which it must before h can advance (TOCS
   /// 2002, §4.4).
-  package let isReached: Bool
+  package let hasOwnCheckpoint: Bool
 }
 
 extension World {
   /// Counts the CHECKPOINTs that a replica holds for sequence number `n`, which is above its low
   /// watermark.
-  package func checkpointTally(of n: SequenceNumber, at own: Replica) -> CheckpointTally {
-    let held = own.checkpoints.filter { $0.sequence == n }
-    func count(_ digest: Digest) -> Int { held.count { $0.digest == digest } }
-    let mine = own.ownCheckpoints.first { $0.sequence == n }?.digest
-    let most = held.map { count($0.digest) }.max() ?? 0
-    let digest = mine ?? held.first { count($0.digest) == most }?.digest
+  package func checkpointTally(of n: SequenceNumber, at replica: Replica) -> CheckpointTally {
+    let votes = replica.checkpoints.filter { $0.sequence == n }
+    func count(_ digest: Digest) -> Int { votes.count { $0.digest == digest } }
+    let ownDigest = replica.ownCheckpoints.first { $0.sequence == n }?.digest
+    let highestCount = votes.map { count($0.digest) }.max() ?? 0
+    let digest = ownDigest ?? votes.first { count($0.digest) == highestCount }?.digest
     let have = digest.map(count) ?? 0
     return CheckpointTally(
       sequence: n,
       tally: QuorumTally(have: have, need: settings(at: n).needs.stable),
-      others: held.count - have, isReached: mine != nil)
+      conflictingCount: votes.count - have, hasOwnCheckpoint: ownDigest != nil)
   }
 
   /// Counts the votes for the lowest checkpoint above h for which the replica holds a CHECKPOINT;
   /// nil if there is none.
-  package func nextCheckpoint(at own: Replica) -> CheckpointTally? {
-    own.checkpoints.map(\.sequence).filter { $0 > own.low }.min().map {
-      checkpointTally(of: $0, at: own)
+  package func nextCheckpoint(at replica: Replica) -> CheckpointTally? {
+    replica.checkpoints.map(\.sequence).filter { $0 > replica.low }.min().map {
+      checkpointTally(of: $0, at: replica)
     }
   }
 }

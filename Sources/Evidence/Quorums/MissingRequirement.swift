@@ -4,7 +4,7 @@ package import Simulation
 /// What a replica still needs to execute a sequence number and make its checkpoint stable.
 package enum MissingRequirement: Hashable, Sendable {
   /// The replica is not in the given membership, which is responsible for the sequence number.
-  case noMember(Membership)
+  case notMember(Membership)
   /// The replica is fetching the state of this checkpoint.
   case state(SequenceNumber)
   /// Nothing is missing: this stable checkpoint covers the sequence number, so its messages are
@@ -25,45 +25,45 @@ package enum MissingRequirement: Hashable, Sendable {
   /// The replica is changing to this view and lacks its NEW-VIEW.
   case newView(View)
   /// The replica must first execute this lower sequence number (§4.2).
-  case lower(SequenceNumber)
+  case lowerSequence(SequenceNumber)
 }
 
 extension World {
   /// Returns the replica that a column shows, or its twin (second instance) for a twin's column.
-  package func holder(of column: QuorumColumn) -> Replica? {
-    let first: Replica? = pbft(column.replica)
-    return column.isTwin ? twin(of: column.replica) ?? first : first
+  package func replicaState(of column: QuorumColumn) -> Replica? {
+    let original: Replica? = pbft(column.replica)
+    return column.isTwin ? twin(of: column.replica) ?? original : original
   }
 
   /// Returns two views of the column's replica: the view that it is in or changing to, and the view
   /// that it last entered.
   package func views(of column: QuorumColumn) -> [View] {
     if column.isTwin, twin(of: column.replica) == nil { return [] }
-    return holder(of: column).map { [$0.view, $0.enteredView] } ?? []
+    return replicaState(of: column).map { [$0.view, $0.enteredView] } ?? []
   }
 
   /// Returns what the column's replica still needs for sequence number `n`.
   package func missingRequirement(of n: SequenceNumber, in column: QuorumColumn)
     -> MissingRequirement
   {
-    guard let own = holder(of: column) else { return .noMember(members) }
-    if let transfer = own.transfer, n <= transfer.sequence, !column.isExecuted {
+    guard let replica = replicaState(of: column) else { return .notMember(members) }
+    if let transfer = replica.transfer, n <= transfer.sequence, !column.isExecuted {
       return .state(transfer.sequence)
     }
-    if !column.isMember, !column.isExecuted { return .noMember(settings(at: n).members) }
-    if n <= own.low { return .discarded(own.stable) }
+    if !column.isMember, !column.isExecuted { return .notMember(settings(at: n).members) }
+    if n <= replica.low { return .discarded(replica.stable) }
     if column.isExecuted {
       if !column.isTwin,
-        let other = executed(insteadOf: column.accepted, at: n, by: column.replica)
+        let executedDigest = executed(insteadOf: column.acceptedDigest, at: n, by: column.replica)
       {
-        return .executedOther(other)
+        return .executedOther(executedDigest)
       }
       return column.isStable || column.checkpoints.have == 0 ? .nothing : .checkpoints
     }
-    if column.accepted == nil { return .proposal }
+    if column.acceptedDigest == nil { return .proposal }
     if !column.hasRequests { return .requests }
     if !column.prepares.isReached { return .votes(.prepare) }
     if !column.commits.isReached { return .votes(.commit) }
-    return column.isActive ? .lower(own.lastExecuted.next) : .newView(own.view)
+    return column.isActive ? .lowerSequence(replica.lastExecuted.next) : .newView(replica.view)
   }
 }

@@ -9,7 +9,7 @@ package enum MissingVoteCause: Hashable, Sendable {
   /// The sender accepted this digest, which differs from the recipient's.
   case accepted(Digest)
   /// The vote was sent, but is neither in flight nor in the recipient's log.
-  case gone
+  case lost
   case notExecuted
   case changesView(View)
   case inView(View)
@@ -28,29 +28,31 @@ extension QuorumTable {
     let isTwin =
       voteStatus.isOwn
       ? column.isTwin
-      : !world.talks(.replica(column.replica), to: voteStatus.sender, isTwin: false)
-    let there =
+      : !world.isConnected(.replica(column.replica), to: voteStatus.sender, isTwin: false)
+    let senderColumn =
       columns.first { $0.replica == voteStatus.sender && $0.isTwin == isTwin }
       ?? columns[voteStatus.sender.index]
-    guard let sender = world.holder(of: there), !world.isCrashed(sender.id) else { return .crashed }
-    if world.misbehaviour(of: sender.id) != nil { return .misbehaves }
-    if !world.talks(.replica(sender.id), to: column.replica, isTwin: column.isTwin) {
+    guard let sender = world.replicaState(of: senderColumn), !world.isCrashed(sender.id) else {
+      return .crashed
+    }
+    if world.firstActiveFault(of: sender.id) != nil { return .misbehaves }
+    if !world.isConnected(.replica(sender.id), to: column.replica, isTwin: column.isTwin) {
       return .talksToOtherCopy
     }
     let isVote = voteStatus.kind == .prepare || voteStatus.kind == .commit
-    if isVote, sender.enteredView == column.view, let theirs = there.accepted,
-      theirs != column.accepted
+    if isVote, sender.enteredView == column.view, let senderDigest = senderColumn.acceptedDigest,
+      senderDigest != column.acceptedDigest
     {
-      return .accepted(theirs)
+      return .accepted(senderDigest)
     }
-    if isSent { return .gone }
+    if isSent { return .lost }
     if voteStatus.kind == .checkpoint { return .notExecuted }
     if !sender.isActive { return .changesView(sender.view) }
     if sender.enteredView != column.view { return .inView(sender.enteredView) }
     if voteStatus.kind == .prePrepare { return .proposedNothing }
-    if there.accepted == nil { return .withoutProposal }
-    if !there.hasRequests { return .withoutRequests }
-    return voteStatus.kind == .commit && !there.prepares.isReached ? .notPrepared : .notSent
+    if senderColumn.acceptedDigest == nil { return .withoutProposal }
+    if !senderColumn.hasRequests { return .withoutRequests }
+    return voteStatus.kind == .commit && !senderColumn.prepares.isReached ? .notPrepared : .notSent
   }
 }
 

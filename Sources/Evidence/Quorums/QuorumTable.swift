@@ -28,7 +28,7 @@ public struct QuorumTable: Hashable, Sendable {
   public var view: View { columns.filter(\.isMember).map(\.view).max() ?? View(0) }
 
   /// Whether all members last entered the same view.
-  public var isOfOneView: Bool { columns.allSatisfy { $0.view == view || !$0.isMember } }
+  public var hasSingleView: Bool { columns.allSatisfy { $0.view == view || !$0.isMember } }
 
   /// Whether every member has discarded its messages for the sequence number.
   public var isDiscarded: Bool { columns.allSatisfy { $0.isDiscarded || !$0.isMember } }
@@ -48,14 +48,15 @@ public struct QuorumTable: Hashable, Sendable {
   public init(
     _ sequence: SequenceNumber, in world: World, strays: some Sequence<TraceEvent>
   ) {
-    let maker = QuorumTableBuilder(sequence, world, strays)
+    let builder = QuorumTableBuilder(sequence, world, strays)
     self.sequence = sequence
-    checkpoint = maker.checkpoint
+    checkpoint = builder.checkpoint
     // A twin has its own log and receives different messages, so it gets its own column.
     let receivers: [Replica] = Array(world.pbftReplicas)
     let twins = receivers.compactMap { world.twin(of: $0.id) }
-    let makers = twins.map { QuorumTableBuilder(sequence, world, strays, toTwin: $0.id) }
-    let columns = receivers.map { maker.column($0) } + zip(makers, twins).map { $0.column($1) }
+    let twinBuilders = twins.map { QuorumTableBuilder(sequence, world, strays, toTwin: $0.id) }
+    let columns =
+      receivers.map { builder.column($0) } + zip(twinBuilders, twins).map { $0.column($1) }
     self.columns = columns
     let replicas = world.machines
     func block(_ kind: VoteKind) -> QuorumBlock {
@@ -64,39 +65,43 @@ public struct QuorumTable: Hashable, Sendable {
         rows: replicas.map { sender in
           QuorumBlock.Row(
             sender: sender,
-            statuses: receivers.map { maker.voteStatus(kind, from: sender, at: $0) }
-              + zip(makers, twins).map { $0.voteStatus(kind, from: sender, at: $1) })
+            statuses: receivers.map { builder.voteStatus(kind, from: sender, at: $0) }
+              + zip(twinBuilders, twins).map { $0.voteStatus(kind, from: sender, at: $1) })
         }.filter { row in row.statuses.contains { $0.state != .unexpected } })
     }
     (proposals, prepares) = (block(.prePrepare), block(.prepare))
     (commits, checkpoints) = (block(.commit), block(.checkpoint))
-    batches = (maker.batches + makers.flatMap(\.batches)).uniqued()
-    let seen =
+    batches = (builder.batches + twinBuilders.flatMap(\.batches)).uniqued()
+    let seenDigests =
       [proposals, prepares, commits].flatMap { block in
         block.rows.flatMap { row in
-          row.statuses.flatMap { [$0.digest, $0.second?.digest].compactMap { $0 } }
+          row.statuses.flatMap { [$0.digest, $0.conflictingVote?.digest].compactMap { $0 } }
         }
       } + columns.compactMap { $0.certificate?.digest }
-    let digests = seen.uniqued().sorted {
-      let (one, other) = (world.letters.firstIndex(of: $0), world.letters.firstIndex(of: $1))
-      return (one ?? .max, $0.first) < (other ?? .max, $1.first)
+    let digests = seenDigests.uniqued().sorted {
+      let (leftIndex, rightIndex) = (
+        world.requestLabels.firstIndex(of: $0), world.requestLabels.firstIndex(of: $1)
+      )
+      return (leftIndex ?? .max, $0.first) < (rightIndex ?? .max, $1.first)
     }
     self.digests = digests
     // Collect the requests of every digest that some replica has accepted, in the order of
     // `digests`.
-    let accepted = digests.filter { digest in columns.contains { $0.accepted == digest } }
-    let known = batches
-    let requests = accepted.flatMap { digest in
-      known.first { $0.digest == digest }?.requests ?? []
+    let acceptedDigests = digests.filter { digest in
+      columns.contains { $0.acceptedDigest == digest }
+    }
+    let knownBatches = batches
+    let requests = acceptedDigests.flatMap { digest in
+      knownBatches.first { $0.digest == digest }?.requests ?? []
     }
     let reads: [RequestName] = world.clients.compactMap(\.latestRead)
-    replies = (requests.map { RequestName($0) } + reads).uniqued().map(maker.replies)
+    replies = (requests.map { RequestName($0) } + reads).uniqued().map(builder.replies)
   }
 
   /// Builds the table using only the archived votes and replies that concern `sequence`.
-  package init(_ sequence: SequenceNumber, in world: World, recalling memory: EventArchive) {
+  package init(_ sequence: SequenceNumber, in world: World, using archive: EventArchive) {
     let checkpoint: SequenceNumber = QuorumTableBuilder.checkpoint(of: sequence, in: world)
-    let votes: [TraceEvent] = memory.strays(
+    let votes: [TraceEvent] = archive.voteEvents(
       about: [.sequence(sequence), .sequence(checkpoint)], upTo: world.step)
     let copies: [ReplicaID?] = [nil] + world.machines.filter(world.hasTwin)
     let requests: [Request] = copies.flatMap {
@@ -106,39 +111,39 @@ public struct QuorumTable: Hashable, Sendable {
       requests.map { RequestName($0) } + world.clients.compactMap(\.latestRead)
     self.init(
       sequence, in: world,
-      strays: votes + memory.strays(about: names.map { .replies($0) }, upTo: world.step))
+      strays: votes + archive.voteEvents(about: names.map { .replies($0) }, upTo: world.step))
   }
 
   /// Returns the sequence number to show by default.
   ///
   /// That is the lowest one in use that some correct replica has not executed, or else the highest
   /// one in use.
-  public static func mostInteresting(in world: World) -> SequenceNumber {
-    let used = numbers(in: world)
+  public static func defaultSequence(in world: World) -> SequenceNumber {
+    let usedSequences = sequenceNumbers(in: world)
     let correct = world.correct.map(world.summary)
     let executed = correct.map(\.lastExecuted).min() ?? .zero
-    return used.first { $0 > executed } ?? used.last ?? SequenceNumber(1)
+    return usedSequences.first { $0 > executed } ?? usedSequences.last ?? SequenceNumber(1)
   }
 
   /// Returns the sequence numbers that a table can show, from the lowest h to the highest number in
   /// any log.
-  public static func numbers(in world: World) -> [SequenceNumber] {
-    var used: [SequenceNumber] = []
+  public static func sequenceNumbers(in world: World) -> [SequenceNumber] {
+    var usedSequences: [SequenceNumber] = []
     for replica in world.pbftReplicas + world.pbftReplicas.compactMap({ world.twin(of: $0.id) }) {
-      used.append(max(replica.low, SequenceNumber(1)))
+      usedSequences.append(max(replica.low, SequenceNumber(1)))
       for slot in replica.log.slots
       where slot.prePrepare != nil || !slot.prepares.isEmpty || !slot.commits.isEmpty
         || slot.certificate != nil
       {
-        used.append(slot.sequence)
+        usedSequences.append(slot.sequence)
       }
     }
-    used.sort()
-    let low = used[0].number
+    usedSequences.sort()
+    let low = usedSequences[0].number
     // Include unused numbers in gaps too, except the gap before a forged number far ahead.
-    let last = used.last { $0.number <= low + 8_000 }?.number ?? low
+    let last = usedSequences.last { $0.number <= low + 8_000 }?.number ?? low
     return (low...last).map { SequenceNumber($0) }
-      + used.filter { $0.number > last }.reduce(into: []) { numbers, n in
+      + usedSequences.filter { $0.number > last }.reduce(into: []) { numbers, n in
         if numbers.last != n { numbers.append(n) }
       }
   }

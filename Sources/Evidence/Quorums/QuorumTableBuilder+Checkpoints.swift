@@ -4,9 +4,9 @@ internal import Simulation
 /// Computes the status of the CHECKPOINTs for the first checkpoint at or above the sequence number
 /// (§4.3).
 extension QuorumTableBuilder {
-  func holdCheckpoint(_ voteStatus: inout VoteStatus, _ own: Replica) {
-    if own.low >= checkpoint {
-      let proof = own.stable
+  func fillCheckpointStatus(_ voteStatus: inout VoteStatus, at recipient: Replica) {
+    if recipient.low >= checkpoint {
+      let proof = recipient.stable
       guard proof.sequence == checkpoint,
         let vote = proof.checkpoints.first(where: { $0.replica == voteStatus.sender })
       else {
@@ -17,11 +17,11 @@ extension QuorumTableBuilder {
       (voteStatus.digest, voteStatus.state) = (vote.digest, .counts(1))
       return
     }
-    let votes = own.checkpoints.filter {
+    let votes = recipient.checkpoints.filter {
       $0.sequence == checkpoint && $0.replica == voteStatus.sender
     }
-    let mine = ownCheckpoint(of: own)
-    guard let vote = votes.first(where: { $0.digest == mine }) ?? votes.last else {
+    let ownDigest = ownCheckpoint(of: recipient)
+    guard let vote = votes.first(where: { $0.digest == ownDigest }) ?? votes.last else {
       let sender = world.summary(of: voteStatus.sender)
       voteStatus.state = .absent(isSent: sender.lastExecuted >= checkpoint)
       return
@@ -30,12 +30,12 @@ extension QuorumTableBuilder {
     // Votes count only once the replica has taken the checkpoint itself, since h cannot advance
     // earlier (TOCS 2002, §4.4).
     voteStatus.state =
-      mine == nil
+      ownDigest == nil
       ? .early
-      : vote.digest == mine ? .counts(votes.count { $0.digest == mine }) : .otherDigest
+      : vote.digest == ownDigest ? .counts(votes.count { $0.digest == ownDigest }) : .otherDigest
   }
 
-  private func ownCheckpoint(of own: Replica) -> Digest? {
-    own.ownCheckpoints.first { $0.sequence == checkpoint }?.digest
+  private func ownCheckpoint(of recipient: Replica) -> Digest? {
+    recipient.ownCheckpoints.first { $0.sequence == checkpoint }?.digest
   }
 }

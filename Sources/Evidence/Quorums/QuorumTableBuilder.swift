@@ -16,11 +16,11 @@ struct QuorumTableBuilder {
   /// replies.
   let inFlight: [Envelope]
   /// The rejected or lost votes for the sequence number or its checkpoint, in order.
-  private let strays: [UncountedVote]
+  private let uncountedVotes: [UncountedVote]
   /// The indices in `inFlight` for each route; used only for lookup, so dictionary order does not
   /// matter.
-  private var copiesOf: [Route: [Int]] = [:]
-  private var straysOf: [Route: [Int]] = [:]
+  private var inFlightIndices: [Route: [Int]] = [:]
+  private var uncountedVoteIndices: [Route: [Int]] = [:]
   /// The replies that were received, rejected or lost.
   let replies: [UncountedVote]
 
@@ -48,7 +48,7 @@ struct QuorumTableBuilder {
   }
 
   init(
-    _ sequence: SequenceNumber, _ world: World, _ all: some Sequence<TraceEvent>,
+    _ sequence: SequenceNumber, _ world: World, _ pastEvents: some Sequence<TraceEvent>,
     toTwin twin: ReplicaID? = nil
   ) {
     self.twin = twin
@@ -59,7 +59,7 @@ struct QuorumTableBuilder {
     // A sequence number and its checkpoint are in the same epoch, because every epoch ends with a
     // checkpoint.
     settings = world.settings(at: sequence)
-    func belongs(_ message: Message) -> Bool {
+    func isRelevant(_ message: Message) -> Bool {
       switch message.kind {
       case .prePrepare, .prepare, .commit: message.sequence == sequence
       case .checkpoint: message.sequence == checkpoint
@@ -68,20 +68,25 @@ struct QuorumTableBuilder {
       }
     }
     inFlight = world.inFlight.filter { copy in
-      copy.toTwin == (twin != nil) && belongs(copy.message)
+      copy.toTwin == (twin != nil) && isRelevant(copy.message)
         && (twin.map { copy.to == .replica($0) } ?? true)
     }
     var (votes, replies): ([UncountedVote], [UncountedVote]) = ([], [])
-    for traceEvent in all {
-      guard let stray = Self.stray(traceEvent, of: twin), belongs(stray.message) else { continue }
-      if stray.message.kind == .reply { replies.append(stray) } else { votes.append(stray) }
+    for traceEvent in pastEvents {
+      guard let uncounted = Self.uncountedVote(traceEvent, of: twin), isRelevant(uncounted.message)
+      else { continue }
+      if uncounted.message.kind == .reply {
+        replies.append(uncounted)
+      } else {
+        votes.append(uncounted)
+      }
     }
-    (strays, self.replies) = (votes, replies)
-    for (place, copy) in inFlight.enumerated() {
-      copiesOf[Route(copy.message, to: copy.to), default: []].append(place)
+    (uncountedVotes, self.replies) = (votes, replies)
+    for (index, copy) in inFlight.enumerated() {
+      inFlightIndices[Route(copy.message, to: copy.to), default: []].append(index)
     }
-    for (place, stray) in strays.enumerated() {
-      straysOf[Route(stray.message, to: stray.to), default: []].append(place)
+    for (index, uncounted) in uncountedVotes.enumerated() {
+      uncountedVoteIndices[Route(uncounted.message, to: uncounted.to), default: []].append(index)
     }
   }
 
@@ -89,11 +94,12 @@ struct QuorumTableBuilder {
   /// (§4.3).
   static func checkpoint(of sequence: SequenceNumber, in world: World) -> SequenceNumber {
     let interval: Int = world.settings.checkpointInterval
-    let rest: Int = sequence.number % interval
-    return rest == 0 ? sequence : sequence + (interval - rest)
+    let remainder: Int = sequence.number % interval
+    return remainder == 0 ? sequence : sequence + (interval - remainder)
   }
 
-  private static func stray(_ traceEvent: TraceEvent, of twin: ReplicaID?) -> UncountedVote? {
+  private static func uncountedVote(_ traceEvent: TraceEvent, of twin: ReplicaID?) -> UncountedVote?
+  {
     guard let event = DeliveryEvent(traceEvent), let status = event.status,
       event.isAtTwin == (twin != nil),
       twin.map({ event.to == .replica($0) }) ?? true
@@ -114,108 +120,118 @@ struct QuorumTableBuilder {
 
   // MARK: Columns
 
-  func column(_ own: Replica) -> QuorumColumn {
-    let slot = own.log[sequence]
-    let needs = own.log[sequence] == nil ? settings.needs : own.settings.needs
-    let isStable = own.low >= checkpoint
+  func column(_ recipient: Replica) -> QuorumColumn {
+    let slot = recipient.log[sequence]
+    let needs = recipient.log[sequence] == nil ? settings.needs : recipient.settings.needs
+    let isStable = recipient.low >= checkpoint
     return QuorumColumn(
-      replica: own.id, isMember: settings.members.contains(own.id), isTwin: twin != nil,
-      view: own.enteredView, isActive: own.isActive,
-      isDiscarded: sequence <= own.low, isExecuted: sequence <= own.lastExecuted,
-      accepted: slot?.prePrepare?.digest, hasRequests: slot?.batch != nil,
+      replica: recipient.id, isMember: settings.members.contains(recipient.id), isTwin: twin != nil,
+      view: recipient.enteredView, isActive: recipient.isActive,
+      isDiscarded: sequence <= recipient.low, isExecuted: sequence <= recipient.lastExecuted,
+      acceptedDigest: slot?.prePrepare?.digest, hasRequests: slot?.batch != nil,
       prepares: QuorumTally(
-        have: slot?.matchingPrepares(in: own.settings) ?? 0, need: needs.prepares),
+        have: slot?.matchingPrepares(in: recipient.settings) ?? 0, need: needs.prepares),
       commits: QuorumTally(have: slot?.matchingCommits() ?? 0, need: needs.quorum),
-      checkpoints: QuorumTally(have: checkpointVotes(at: own), need: needs.stable),
+      checkpoints: QuorumTally(have: checkpointVotes(at: recipient), need: needs.stable),
       isStable: isStable, certificate: slot?.certificate)
   }
 
-  private func checkpointVotes(at own: Replica) -> Int {
-    if own.low >= checkpoint {
-      return own.stable.sequence == checkpoint ? own.stable.checkpoints.count : 0
+  private func checkpointVotes(at recipient: Replica) -> Int {
+    if recipient.low >= checkpoint {
+      return recipient.stable.sequence == checkpoint ? recipient.stable.checkpoints.count : 0
     }
-    return world.checkpointTally(of: checkpoint, at: own).tally.have
+    return world.checkpointTally(of: checkpoint, at: recipient).tally.have
   }
 
   // MARK: Vote statuses
 
-  func voteStatus(_ kind: VoteKind, from sender: ReplicaID, at own: Replica) -> VoteStatus {
-    var voteStatus = held(kind, from: sender, at: own)
-    let way = Route(voteStatus, to: own.id)
+  func voteStatus(_ kind: VoteKind, from sender: ReplicaID, at recipient: Replica) -> VoteStatus {
+    var voteStatus = storedVoteStatus(kind, from: sender, at: recipient)
+    let route = Route(voteStatus, to: recipient.id)
     // Ignore messages from earlier views.
-    func matters(_ message: Message) -> Bool {
-      (message.view ?? own.enteredView) >= own.enteredView
+    func isNotStale(_ message: Message) -> Bool {
+      (message.view ?? recipient.enteredView) >= recipient.enteredView
     }
-    let strays = (straysOf[way] ?? []).map { self.strays[$0] }.filter { matters($0.message) }
+    let uncountedVotes = (uncountedVoteIndices[route] ?? []).map { self.uncountedVotes[$0] }.filter
+    { isNotStale($0.message) }
     switch voteStatus.state {
     case .absent, .unexpected: break
     default:
-      let other = strays.last { $0.message.digest != voteStatus.digest }
-      if let finding = other?.state.fate?.refusal, let digest = other?.message.digest,
+      let conflictingVote = uncountedVotes.last { $0.message.digest != voteStatus.digest }
+      if let rejection = conflictingVote?.state.deliveryStatus?.rejection,
+        let digest = conflictingVote?.message.digest,
         voteStatus.digest != nil
       {
-        voteStatus.second = VoteStatus.ConflictingVote(digest: digest, finding: finding)
+        voteStatus.conflictingVote = VoteStatus.ConflictingVote(digest: digest, result: rejection)
       }
       return voteStatus
     }
-    let copy = copiesOf[way]?.map { inFlight[$0] }.first { matters($0.message) }
+    let copy = inFlightIndices[route]?.map { inFlight[$0] }.first { isNotStale($0.message) }
     if let copy {
-      voteStatus.take(copy)
+      voteStatus.markInFlight(copy)
       voteStatus.digest = copy.message.digest
       voteStatus.view = copy.message.view
-    } else if let stray = strays.last {
-      (voteStatus.state, voteStatus.time) = (stray.state, stray.time)
-      voteStatus.digest = stray.message.digest
-      voteStatus.view = stray.message.view
+    } else if let uncounted = uncountedVotes.last {
+      (voteStatus.state, voteStatus.time) = (uncounted.state, uncounted.time)
+      voteStatus.digest = uncounted.message.digest
+      voteStatus.view = uncounted.message.view
     }
     return voteStatus
   }
 
   /// Returns the status of a vote from replica state alone, ignoring messages in flight and past
   /// events.
-  private func held(_ kind: VoteKind, from sender: ReplicaID, at own: Replica) -> VoteStatus {
+  private func storedVoteStatus(_ kind: VoteKind, from sender: ReplicaID, at recipient: Replica)
+    -> VoteStatus
+  {
     var voteStatus = VoteStatus(
-      kind.message, from: sender, isOwn: sender == own.id, .absent(isSent: false))
+      kind.message, from: sender, isOwn: sender == recipient.id, .absent(isSent: false))
     guard settings.members.contains(sender) else {
       voteStatus.state = .unexpected
       return voteStatus
     }
     if kind == .checkpoint {
-      holdCheckpoint(&voteStatus, own)
+      fillCheckpointStatus(&voteStatus, at: recipient)
       return voteStatus
     }
-    let primary = world.settings(of: own.enteredView).primary(of: own.enteredView)
-    if sequence <= own.low {
+    let primary = world.settings(of: recipient.enteredView).primary(of: recipient.enteredView)
+    if sequence <= recipient.low {
       voteStatus.state =
         (kind == .prePrepare) != (sender == primary) && kind != .commit
         ? .unexpected : .discarded
       return voteStatus
     }
-    let accepted = own.log[sequence]?.prePrepare
-    let votes = votes(kind, of: sender, in: own)
-    let counted = votes.filter { counts(kind, $0, sender, accepted) }
-    if let vote = counted.first ?? votes.last {
+    let prePrepare = recipient.log[sequence]?.prePrepare
+    let votes = votes(kind, of: sender, in: recipient)
+    let countedVotes = votes.filter { counts(kind, $0, sender, prePrepare) }
+    if let vote = countedVotes.first ?? votes.last {
       voteStatus.digest = vote
-      voteStatus.view = own.enteredView
+      voteStatus.view = recipient.enteredView
       voteStatus.state =
-        !counted.isEmpty ? .counts(counted.count) : accepted == nil ? .early : .otherDigest
-      if kind == .prePrepare, own.log[sequence]?.batch == nil {
+        !countedVotes.isEmpty
+        ? .counts(countedVotes.count) : prePrepare == nil ? .early : .otherDigest
+      if kind == .prePrepare, recipient.log[sequence]?.batch == nil {
         voteStatus.state = .withoutRequests
       }
-      voteStatus.isSpare = !counted.isEmpty && isSpare(kind, of: sender, in: own, accepted)
+      voteStatus.isSurplus =
+        !countedVotes.isEmpty && isSurplus(kind, of: sender, in: recipient, prePrepare)
       return voteStatus
     }
-    if kind == .prePrepare, let held = own.unverifiedProposal(at: sequence)?.prePrepare,
-      held.replica == sender
+    if kind == .prePrepare, let unverified = recipient.unverifiedProposal(at: sequence)?.prePrepare,
+      unverified.replica == sender
     {
-      (voteStatus.digest, voteStatus.view, voteStatus.state) = (held.digest, held.view, .early)
+      (voteStatus.digest, voteStatus.view, voteStatus.state) = (
+        unverified.digest, unverified.view, .early
+      )
       return voteStatus
     }
-    let later = own.future.last {
+    let bufferedVote = recipient.bufferedMessages.last {
       $0.kind == kind.message && $0.author == .replica(sender) && $0.sequence == sequence
     }
-    if let later {
-      (voteStatus.digest, voteStatus.view, voteStatus.state) = (later.digest, later.view, .later)
+    if let bufferedVote {
+      (voteStatus.digest, voteStatus.view, voteStatus.state) = (
+        bufferedVote.digest, bufferedVote.view, .later
+      )
       return voteStatus
     }
     // Only the primary sends a PRE-PREPARE, and that message replaces its PREPARE (§4.2).
@@ -223,15 +239,16 @@ struct QuorumTableBuilder {
       voteStatus.state = .unexpected
       return voteStatus
     }
-    let copy = voteStatus.isOwn ? own : world.copy(of: sender, heardBy: .replica(own.id))
-    voteStatus.state = .absent(isSent: hasSent(kind, copy, in: own.enteredView))
+    let senderState =
+      voteStatus.isOwn ? recipient : world.copy(of: sender, connectedTo: .replica(recipient.id))
+    voteStatus.state = .absent(isSent: hasSent(kind, senderState, in: recipient.enteredView))
     return voteStatus
   }
 
   /// Returns the digests of the sender's votes in the recipient's log slot; empty for CHECKPOINTs,
   /// which are not stored there.
-  private func votes(_ kind: VoteKind, of sender: ReplicaID, in own: Replica) -> [Digest] {
-    guard let slot = own.log[sequence] else { return [] }
+  private func votes(_ kind: VoteKind, of sender: ReplicaID, in recipient: Replica) -> [Digest] {
+    guard let slot = recipient.log[sequence] else { return [] }
     switch kind {
     case .prePrepare:
       return slot.prePrepare.flatMap { $0.replica == sender ? [$0.digest] : nil } ?? []
@@ -243,22 +260,24 @@ struct QuorumTableBuilder {
 
   /// Whether a vote counts towards a quorum, by the same rules that the replica's log applies.
   private func counts(
-    _ kind: VoteKind, _ digest: Digest, _ sender: ReplicaID, _ accepted: PrePrepare?
+    _ kind: VoteKind, _ digest: Digest, _ sender: ReplicaID, _ prePrepare: PrePrepare?
   ) -> Bool {
-    let off = world.rulesOff
-    guard let accepted else { return false }
-    guard digest == accepted.digest || off.contains(.voteForOtherDigest) else { return false }
+    let rulesOff = world.rulesOff
+    guard let prePrepare else { return false }
+    guard digest == prePrepare.digest || rulesOff.contains(.voteForOtherDigest) else {
+      return false
+    }
     // The primary's PRE-PREPARE is its vote; a PREPARE in its name would be a second one (§4.2).
     return kind != .prepare
-      || sender != world.settings(of: accepted.view).primary(of: accepted.view)
-      || off.contains(.notFromPrimary)
+      || sender != world.settings(of: prePrepare.view).primary(of: prePrepare.view)
+      || rulesOff.contains(.notFromPrimary)
   }
 
   /// Whether the quorum was already complete when the sender's vote arrived.
-  private func isSpare(
-    _ kind: VoteKind, of sender: ReplicaID, in own: Replica, _ accepted: PrePrepare?
+  private func isSurplus(
+    _ kind: VoteKind, of sender: ReplicaID, in recipient: Replica, _ prePrepare: PrePrepare?
   ) -> Bool {
-    guard let slot = own.log[sequence] else { return false }
+    guard let slot = recipient.log[sequence] else { return false }
     let votes: [(Digest, ReplicaID)]
     let need: Int
     switch kind {
@@ -270,7 +289,7 @@ struct QuorumTableBuilder {
       votes = slot.commits.map { ($0.digest, $0.replica) }
       need = settings.needs.quorum
     }
-    return !votes.filter { counts(kind, $0, $1, accepted) }.prefix(need).contains { $1 == sender }
+    return !votes.filter { counts(kind, $0, $1, prePrepare) }.prefix(need).contains { $1 == sender }
   }
 
   /// Whether the sender's own state shows that it sent a vote of this kind in `view`, disregarding
@@ -285,22 +304,24 @@ struct QuorumTableBuilder {
   /// Every batch for the sequence number that appears in a log, or in an in-flight, rejected or
   /// lost PRE-PREPARE.
   var batches: [Batch] {
-    var found: [Batch] = []
+    var result: [Batch] = []
     for replica in twin.flatMap({ world.twin(of: $0) }).map({ [$0] }) ?? Array(world.pbftReplicas) {
-      if let slot = replica.log[sequence] { found += slot.batches }
-      if let held = replica.unverifiedProposal(at: sequence) { found.append(held.batch) }
+      if let slot = replica.log[sequence] { result += slot.batches }
+      if let unverified = replica.unverifiedProposal(at: sequence) {
+        result.append(unverified.batch)
+      }
     }
-    for message in inFlight.map(\.message) + strays.map(\.message) {
-      if case .prePrepare(_, let batch?) = message { found.append(batch) }
+    for message in inFlight.map(\.message) + uncountedVotes.map(\.message) {
+      if case .prePrepare(_, let batch?) = message { result.append(batch) }
     }
-    return found.uniqued()
+    return result.uniqued()
   }
 }
 
 extension VoteStatus {
   /// Marks the vote as in flight in `envelope`.
-  mutating func take(_ envelope: Envelope) {
+  mutating func markInFlight(_ envelope: Envelope) {
     state = .copy(DeliveryStatus(due: envelope.due))
-    copy = envelope.id
+    messageID = envelope.id
   }
 }

@@ -13,14 +13,16 @@ package struct ReplyCount: Hashable, Sendable {
 
   /// Counts a client's replies; if there are none, `rule` is the rule that will apply in a run
   /// without faults.
-  package init(_ held: [Reply], at client: Client, isRead: Bool) {
+  package init(_ receivedReplies: [Reply], at client: Client, isRead: Bool) {
     cluster = client.settings.members.cluster
-    let groups: [Client.ReplyGroup] = held.map { client.group(of: $0, among: held) }
-    let most: Int? = groups.map(\.replies.count).max()
+    let groups: [Client.ReplyGroup] = receivedReplies.map {
+      client.group(of: $0, among: receivedReplies)
+    }
+    let largestGroupSize: Int? = groups.map(\.replies.count).max()
     if let best = groups.first(where: \.isEnough)
-      ?? groups.first(where: { $0.replies.count == most })
+      ?? groups.first(where: { $0.replies.count == largestGroupSize })
     {
-      (rule, replies, need) = (best.rule, best.replies, best.requirement.now)
+      (rule, replies, need) = (best.rule, best.replies, best.requirement.effectiveCount)
       return
     }
     let settings: Settings = client.settings
@@ -28,7 +30,9 @@ package struct ReplyCount: Hashable, Sendable {
       if isRead { .readQuorum } else if settings.executesTentatively {
         .tentativeQuorum
       } else if settings.needsReplyQuorum { .writeQuorum } else { .replyQuorum }
-    let isWeak: Bool = expected == .replyQuorum || settings.rulesOff.contains(expected)
-    (rule, replies, need) = (expected, [], isWeak ? settings.needs.replies : settings.needs.quorum)
+    let usesWeakQuorum: Bool = expected == .replyQuorum || settings.rulesOff.contains(expected)
+    (rule, replies, need) = (
+      expected, [], usesWeakQuorum ? settings.needs.replies : settings.needs.quorum
+    )
   }
 }

@@ -14,18 +14,18 @@ public struct VoteStatus: Hashable, Sendable {
   public internal(set) var digest: Digest?
   public internal(set) var view: View?
   /// A second vote from the same sender for another digest, and the rule result that rejected it.
-  public internal(set) var second: ConflictingVote?
+  public internal(set) var conflictingVote: ConflictingVote?
   /// Whether the vote counts but arrived after the quorum was complete (§4.2).
-  package internal(set) var isSpare = false
+  package internal(set) var isSurplus = false
   /// The ID of the in-flight message that carries the vote, if any.
-  public internal(set) var copy: Int?
+  public internal(set) var messageID: Int?
   /// The time at which the vote was rejected, was lost or arrived too late.
   public internal(set) var time: Instant?
 
   /// A second vote from the same sender, for another digest.
   public struct ConflictingVote: Hashable, Sendable {
     public let digest: Digest
-    public let finding: RuleResult
+    public let result: RuleResult
   }
 
   /// The state of a vote at its recipient.
@@ -59,7 +59,9 @@ public struct VoteStatus: Hashable, Sendable {
     public var isCounted: Bool { if case .counts = self { true } else { false } }
 
     /// The delivery status of a vote that the recipient has not stored, if known.
-    public var fate: DeliveryStatus? { if case .copy(let fate) = self { fate } else { nil } }
+    public var deliveryStatus: DeliveryStatus? {
+      if case .copy(let deliveryStatus) = self { deliveryStatus } else { nil }
+    }
   }
 
   init(_ kind: Message.Kind, from sender: ReplicaID, isOwn: Bool, _ state: State) {
@@ -94,7 +96,7 @@ public struct QuorumColumn: Hashable, Sendable {
   public let isDiscarded: Bool
   public let isExecuted: Bool
   /// The digest of the PRE-PREPARE that the replica has accepted in its view.
-  public let accepted: Digest?
+  public let acceptedDigest: Digest?
   /// Whether the replica has the requests for the accepted digest.
   public let hasRequests: Bool
   public let prepares: QuorumTally
@@ -114,7 +116,7 @@ extension QuorumColumn {
   public func tally(_ kind: VoteKind) -> QuorumTally {
     switch kind {
     // Only one PRE-PREPARE is needed, the primary's (§4.2).
-    case .prePrepare: QuorumTally(have: accepted == nil ? 0 : 1, need: 1)
+    case .prePrepare: QuorumTally(have: acceptedDigest == nil ? 0 : 1, need: 1)
     case .prepare: prepares
     case .commit: commits
     case .checkpoint: checkpoints

@@ -6,9 +6,9 @@ package import Simulation
 /// A chunk holds the messages sent in its steps. It also holds the delivery events of those steps,
 /// even for messages sent earlier.
 package struct SequenceDiagramChunk: Sendable {
-  package let first: Int
+  package let firstStep: Int
   /// The last step that has been visited.
-  package private(set) var last: Int
+  package private(set) var lastStep: Int
   /// The rows for messages and events, in chronological order.
   package private(set) var diagramRows: [SequenceDiagramRow] = []
 
@@ -18,29 +18,31 @@ package struct SequenceDiagramChunk: Sendable {
   }
 
   /// The delivery events that followed the sending of each message copy, keyed by its ID.
-  private var changes: [Int: [DeliveryEvent]] = [:]
+  private var deliveryEvents: [Int: [DeliveryEvent]] = [:]
   private var laterVerdicts: [DeliveryEvent] = []
   /// The IDs of the copies that arrived after a copy sent later on the same link.
-  private var overtaken: Set<Int> = []
+  private var overtakenIDs: Set<Int> = []
   /// The highest message ID that has arrived over each link.
-  private var arrived: [Link: Int] = [:]
+  private var highestArrivedID: [Link: Int] = [:]
 
   /// Creates an empty chunk that starts at `firstStep`.
-  package init(from first: Int) {
-    self.first = first
-    last = first - 1
+  package init(from firstStep: Int) {
+    self.firstStep = firstStep
+    lastStep = firstStep - 1
   }
 
   /// Appends the trace events of the next step.
   package mutating func append(_ traceEvents: [TraceEvent]) {
-    last += 1
+    lastStep += 1
     let start = diagramRows.count
-    let isAlteredByHand = traceEvents.contains {
+    let isAlteredByUser = traceEvents.contains {
       if case .command(.alter) = $0.kind { true } else { false }
     }
     for traceEvent in traceEvents {
       guard let event = DeliveryEvent(traceEvent) else {
-        if let place = Self.place(traceEvent.kind) { add(place, traceEvent, after: start) }
+        if let location = Self.eventLocation(of: traceEvent.kind) {
+          add(location, traceEvent, after: start)
+        }
         continue
       }
       guard let (id, from) = event.copy else {
@@ -50,25 +52,29 @@ package struct SequenceDiagramChunk: Sendable {
       let copy: SequenceDiagramRow.Copy = SequenceDiagramRow.Copy(id: id, to: event.to)
       switch event.change {
       case .sent(_, let original?):
-        add(.repeated(event.message, of: original), from, traceEvent, after: start)
+        add(.duplicate(event.message, of: original), from, traceEvent, after: start)
         diagramRows[diagramRows.count - 1].copies.append(copy)
         continue
       case .sent:
         add(copy, of: event.message, from: from, traceEvent, after: start)
         continue
-      case .became(.lost(.withheld)) where !isAlteredByHand:
+      case .statusChanged(.lost(.withheld)) where !isAlteredByUser:
         // A withheld copy has no send event, so its row is added here.
         add(copy, of: event.message, from: from, traceEvent, after: start)
-      case .became(.judged):
+      case .statusChanged(.judged):
         let link: Link = Link(from: from, to: event.to)
-        if arrived[link] ?? 0 > id { overtaken.insert(id) } else { arrived[link] = id }
+        if highestArrivedID[link] ?? 0 > id {
+          overtakenIDs.insert(id)
+        } else {
+          highestArrivedID[link] = id
+        }
       default: break
       }
-      changes[id, default: []].append(event)
+      deliveryEvents[id, default: []].append(event)
     }
-    let isAnswer = traceEvents.contains { ResendCause($0) == .status }
+    let isAnswerToStatus = traceEvents.contains { ResendCause($0) == .status }
     for index in start..<diagramRows.count {
-      diagramRows[index].status = .init(diagramRows[index], isAnswer)
+      diagramRows[index].statusRole = .init(diagramRows[index], isAnswerToStatus)
     }
   }
 
@@ -91,24 +97,24 @@ package struct SequenceDiagramChunk: Sendable {
     }
   }
 
-  private mutating func add(_ place: Where, _ traceEvent: TraceEvent, after start: Int) {
-    let from: Principal? = if case .at(let principal) = place { principal } else { nil }
-    add(.event(traceEvent.kind.ofEither), from, traceEvent, after: start)
+  private mutating func add(_ location: EventLocation, _ traceEvent: TraceEvent, after start: Int) {
+    let from: Principal? = if case .at(let principal) = location { principal } else { nil }
+    add(.event(traceEvent.kind.unwrappingTwin), from, traceEvent, after: start)
   }
 
   private mutating func add(
     _ content: SequenceDiagramRow.Content, _ from: Principal?, _ traceEvent: TraceEvent,
     after start: Int
   ) {
-    let place = SequenceDiagramIndex(step: traceEvent.step, index: diagramRows.count - start)
+    let position = SequenceDiagramIndex(step: traceEvent.step, index: diagramRows.count - start)
     diagramRows.append(
-      SequenceDiagramRow(place: place, time: traceEvent.time, from: from, content: content))
+      SequenceDiagramRow(position: position, time: traceEvent.time, from: from, content: content))
   }
 
-  private enum Where { case at(Principal), everywhere }
+  private enum EventLocation { case at(Principal), everywhere }
 
   /// Returns where an event occurred, or nil if the event gets no row in the diagram.
-  private static func place(_ kind: TraceEvent.Kind) -> Where? {
+  private static func eventLocation(of kind: TraceEvent.Kind) -> EventLocation? {
     switch kind {
     case .crash(let replica), .restart(let replica), .fault(.restartEmpty(let replica)),
       .observed(.replica(let replica), .view(_, _, _)),
@@ -117,7 +123,7 @@ package struct SequenceDiagramChunk: Sendable {
     case .timerFired(let owner, _): .at(owner)
     case .observed(.client(let client), .accepted(_, _, _)): .at(.client(client))
     case .fault, .violation: .everywhere
-    case .ofTwin(let kind): place(kind)
+    case .ofTwin(let kind): eventLocation(of: kind)
     default: nil
     }
   }
@@ -125,28 +131,30 @@ package struct SequenceDiagramChunk: Sendable {
   // MARK: Queries
 
   /// Whether this chunk records a final status for message copy `id` at or before `step`.
-  package func decides(_ id: Int, upTo step: Int) -> Bool {
-    guard let last = changes[id]?.last, last.step <= step else { return false }
+  package func hasFinalStatus(for id: Int, upTo step: Int) -> Bool {
+    guard let last = deliveryEvents[id]?.last, last.step <= step else { return false }
     var state: DeliveryState = DeliveryState()
     state.apply(last)
     return state.isFinal
   }
 
   /// Updates `outcome` with this chunk's events for a message copy, up to `step`.
-  package func follow(
-    _ copy: SequenceDiagramRow.Copy, of diagramRow: SequenceDiagramRow, upTo step: Int,
-    _ outcome: inout DeliveryOutcome
+  package func applyEvents(
+    for copy: SequenceDiagramRow.Copy, of diagramRow: SequenceDiagramRow, upTo step: Int,
+    to outcome: inout DeliveryOutcome
   ) {
-    for event in changes[copy.id] ?? [] where event.step <= step { outcome.state.apply(event) }
+    for event in deliveryEvents[copy.id] ?? [] where event.step <= step {
+      outcome.state.apply(event)
+    }
     if outcome.state.deferral != nil {
       for verdict in laterVerdicts
       where verdict.step <= step && outcome.state.isDecided(by: verdict) {
         outcome.state.apply(verdict)
       }
     }
-    if overtaken.contains(copy.id) { outcome.isOvertaken = true }
-    if !outcome.fate.isLast, let from = diagramRow.from,
-      arrived[Link(from: from, to: copy.to)] ?? 0 > copy.id
+    if overtakenIDs.contains(copy.id) { outcome.isOvertaken = true }
+    if !outcome.category.isFinal, let from = diagramRow.from,
+      highestArrivedID[Link(from: from, to: copy.to)] ?? 0 > copy.id
     {
       outcome.isOvertaken = true
     }

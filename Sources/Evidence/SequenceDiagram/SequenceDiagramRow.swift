@@ -6,7 +6,7 @@ package struct SequenceDiagramRow: Sendable {
   package enum Content: Sendable {
     case message(Message)
     /// A duplicate that the network made of the message copy with this ID.
-    case repeated(Message, of: Int)
+    case duplicate(Message, of: Int)
     indirect case event(TraceEvent.Kind)
     /// Consecutive STATUS messages and their answers, collapsed into one row.
     case folded(StatusGroup)
@@ -18,25 +18,25 @@ package struct SequenceDiagramRow: Sendable {
     package let to: Principal
   }
 
-  package let place: SequenceDiagramIndex
+  package let position: SequenceDiagramIndex
   package let time: Instant
   /// The sender of the message or the node of the event; nil if the row concerns the whole cluster.
   package let from: Principal?
   package let content: Content
   package var copies: [Copy] = []
   /// The row's role in a STATUS exchange, if any.
-  package var status: StatusGroup.Part?
+  package var statusRole: StatusGroup.Role?
 
   package var message: Message? {
     switch content {
-    case .message(let message), .repeated(let message, _): message
+    case .message(let message), .duplicate(let message, _): message
     case .event, .folded: nil
     }
   }
 
   /// The last step that the row covers.
   package var lastStep: Int {
-    if case .folded(let fold) = content { fold.lastStep } else { place.step }
+    if case .folded(let group) = content { group.lastStep } else { position.step }
   }
 }
 
@@ -47,8 +47,8 @@ package struct SequenceDiagramIndex: Hashable, Comparable, Sendable {
 
   package init(step: Int, index: Int) { (self.step, self.index) = (step, index) }
 
-  package static func < (one: Self, other: Self) -> Bool {
-    (one.step, one.index) < (other.step, other.index)
+  package static func < (lhs: Self, rhs: Self) -> Bool {
+    (lhs.step, lhs.index) < (rhs.step, rhs.index)
   }
 }
 
@@ -60,13 +60,13 @@ package struct DeliveryOutcome: Hashable, Sendable {
 
   package init() {}
 
-  package var fate: DeliveryStatus.Category { state.latest.mark }
+  package var category: DeliveryStatus.Category { state.latestStatus.category }
   /// The time at which the delivery status became final; nil until then.
-  package var time: Instant? { fate.isLast ? state.time : nil }
-  package var step: Int? { fate.isLast ? state.step : nil }
+  package var time: Instant? { category.isFinal ? state.time : nil }
+  package var step: Int? { category.isFinal ? state.step : nil }
 }
 
 extension TraceEvent.Kind {
   /// Whether the event happened at a twin, the second instance of a Byzantine replica.
-  package var isOfTwin: Bool { if case .ofTwin = self { true } else { false } }
+  package var isAtTwin: Bool { if case .ofTwin = self { true } else { false } }
 }

@@ -6,7 +6,7 @@ package import Simulation
 /// They recur for as long as any replica lacks something, and mostly repeat what all replicas know.
 package struct StatusGroup: Hashable, Sendable {
   /// The role of a row in a STATUS exchange.
-  package enum Part: UInt8, Hashable, Sendable {
+  package enum Role: UInt8, Hashable, Sendable {
     /// The expiry of the resend timer, which triggers a STATUS.
     case timer
     case status
@@ -14,46 +14,50 @@ package struct StatusGroup: Hashable, Sendable {
     case answer
   }
 
-  package private(set) var statuses = 0
-  package private(set) var answers = 0
+  package private(set) var statusCount = 0
+  package private(set) var answerCount = 0
   /// The distinct senders of the group's messages, sorted.
   package private(set) var senders: [Principal] = []
   /// The distinct nodes whose resend timers fired, sorted.
-  package private(set) var owners: [Principal] = []
+  package private(set) var timerOwners: [Principal] = []
   /// The number of rows that the group replaces.
   package private(set) var count = 0
   /// The last step that the group covers.
   package private(set) var lastStep = 0
 
-  mutating func add(_ part: Part, of sender: Principal?, at step: Int) {
-    switch part {
+  mutating func add(_ role: Role, of sender: Principal?, at step: Int) {
+    switch role {
     case .timer: break
-    case .status: statuses += 1
-    case .answer: answers += 1
+    case .status: statusCount += 1
+    case .answer: answerCount += 1
     }
     if let sender {
-      if part == .timer { Self.add(sender, to: &owners) } else { Self.add(sender, to: &senders) }
+      if role == .timer {
+        Self.add(sender, to: &timerOwners)
+      } else {
+        Self.add(sender, to: &senders)
+      }
     }
     count += 1
     lastStep = max(lastStep, step)
   }
 
   package mutating func add(_ other: StatusGroup) {
-    statuses += other.statuses
-    answers += other.answers
+    statusCount += other.statusCount
+    answerCount += other.answerCount
     for sender in other.senders { Self.add(sender, to: &senders) }
-    for owner in other.owners { Self.add(owner, to: &owners) }
+    for owner in other.timerOwners { Self.add(owner, to: &timerOwners) }
     count += other.count
     lastStep = max(lastStep, other.lastStep)
   }
 
-  private static func add(_ one: Principal, to list: inout [Principal]) {
-    guard !list.contains(one) else { return }
-    list.insert(one, at: list.firstIndex { $0 > one } ?? list.endIndex)
+  private static func add(_ principal: Principal, to list: inout [Principal]) {
+    guard !list.contains(principal) else { return }
+    list.insert(principal, at: list.firstIndex { $0 > principal } ?? list.endIndex)
   }
 }
 
-extension StatusGroup.Part {
+extension StatusGroup.Role {
   /// Classifies a diagram row by its relation to STATUS messages; nil if it has none.
   ///
   /// - Parameters:
@@ -62,7 +66,7 @@ extension StatusGroup.Part {
   init?(_ diagramRow: SequenceDiagramRow, _ isAnswer: Bool) {
     switch diagramRow.content {
     case .event(.timerFired(_, .resend)): self = .timer
-    case .message(.status), .repeated(.status, _): self = .status
+    case .message(.status), .duplicate(.status, _): self = .status
     case .message where isAnswer: self = .answer
     default: return nil
     }
@@ -73,21 +77,21 @@ extension StatusGroup {
   /// Creates a group of one trace event; fails if the event is not part of a STATUS exchange.
   ///
   /// An answer that was accepted has changed the state, so it is not grouped.
-  package init?(_ traceEvent: TraceEvent, in answers: Set<Int>) {
-    let part: Part
+  package init?(_ traceEvent: TraceEvent, in answerIDs: Set<Int>) {
+    let role: Role
     let sender: Principal
-    switch traceEvent.kind.ofEither {
-    case .timerFired(let owner, .resend): (part, sender) = (.timer, owner)
+    switch traceEvent.kind.unwrappingTwin {
+    case .timerFired(let owner, .resend): (role, sender) = (.timer, owner)
     case .send(_, .status, let from, _, _), .receive(_, .status, let from, _, _):
-      (part, sender) = (.status, from)
-    case .send(let id, _, let from, _, _) where answers.contains(id):
-      (part, sender) = (.answer, from)
-    case .receive(let id, _, let from, _, let finding)
-    where answers.contains(id) && finding.verdict != .accepted:
-      (part, sender) = (.answer, from)
+      (role, sender) = (.status, from)
+    case .send(let id, _, let from, _, _) where answerIDs.contains(id):
+      (role, sender) = (.answer, from)
+    case .receive(let id, _, let from, _, let result)
+    where answerIDs.contains(id) && result.verdict != .accepted:
+      (role, sender) = (.answer, from)
     default: return nil
     }
-    add(part, of: sender, at: traceEvent.step)
+    add(role, of: sender, at: traceEvent.step)
   }
 }
 
@@ -96,15 +100,17 @@ extension [SequenceDiagramRow] {
   package var withStatusFolded: [SequenceDiagramRow] {
     var folded: [SequenceDiagramRow] = []
     for diagramRow in self {
-      guard let fold = diagramRow.fold, let last = folded.last, var sum = last.fold else {
+      guard let group = diagramRow.statusGroup, let last = folded.last,
+        var mergedGroup = last.statusGroup
+      else {
         folded.append(diagramRow)
         continue
       }
-      sum.add(fold)
-      var whole = SequenceDiagramRow(
-        place: last.place, time: last.time, from: nil, content: .folded(sum))
-      whole.status = last.status
-      folded[folded.count - 1] = whole
+      mergedGroup.add(group)
+      var mergedRow = SequenceDiagramRow(
+        position: last.position, time: last.time, from: nil, content: .folded(mergedGroup))
+      mergedRow.statusRole = last.statusRole
+      folded[folded.count - 1] = mergedRow
     }
     return folded
   }
@@ -113,11 +119,11 @@ extension [SequenceDiagramRow] {
 extension SequenceDiagramRow {
   /// The row as a group that can be merged with its neighbours; nil if the row is not part of a
   /// STATUS exchange.
-  fileprivate var fold: StatusGroup? {
-    if case .folded(let fold) = content { return fold }
-    guard let status else { return nil }
-    var fold = StatusGroup()
-    fold.add(status, of: from, at: place.step)
-    return fold
+  fileprivate var statusGroup: StatusGroup? {
+    if case .folded(let group) = content { return group }
+    guard let statusRole else { return nil }
+    var group = StatusGroup()
+    group.add(statusRole, of: from, at: position.step)
+    return group
   }
 }

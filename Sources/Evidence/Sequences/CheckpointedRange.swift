@@ -23,22 +23,26 @@ extension World {
   /// Returns a replica's progress towards the latest stable checkpoint; nil until some replica has
   /// a stable checkpoint.
   package func checkpointedRange(at id: ReplicaID) -> CheckpointedRange? {
-    let last: SequenceNumber = latestStableCheckpoint
-    guard last > .zero, let own = pbft(id) else { return nil }
-    if own.lastExecuted < last {
-      return CheckpointedRange(sequences: own.lastExecuted.next...last, state: .notExecuted)
+    let checkpoint: SequenceNumber = latestStableCheckpoint
+    guard checkpoint > .zero, let replica = pbft(id) else { return nil }
+    if replica.lastExecuted < checkpoint {
+      return CheckpointedRange(
+        sequences: replica.lastExecuted.next...checkpoint, state: .notExecuted)
     }
-    return own.low < last
-      ? CheckpointedRange(sequences: own.low.next...last, state: .executed)
-      : CheckpointedRange(sequences: SequenceNumber(1)...last, state: .discarded)
+    return replica.low < checkpoint
+      ? CheckpointedRange(sequences: replica.low.next...checkpoint, state: .executed)
+      : CheckpointedRange(sequences: SequenceNumber(1)...checkpoint, state: .discarded)
   }
 
   /// The sequence numbers up to the latest stable checkpoint that a running replica has logged but
   /// not executed.
   package var unfinishedCheckpointedSequences: [SequenceNumber] {
-    let last: SequenceNumber = latestStableCheckpoint
-    return pbftReplicas.filter { $0.lastExecuted < last && !isCrashed($0.id) }.flatMap { own in
-      slotsInUse(at: own).map(\.sequence).filter { $0 > own.lastExecuted && $0 <= last }
+    let checkpoint: SequenceNumber = latestStableCheckpoint
+    return pbftReplicas.filter { $0.lastExecuted < checkpoint && !isCrashed($0.id) }.flatMap {
+      replica in
+      slotsInUse(at: replica).map(\.sequence).filter {
+        $0 > replica.lastExecuted && $0 <= checkpoint
+      }
     }.uniqued().sorted()
   }
 }

@@ -49,42 +49,46 @@ extension World {
   package func progress(of n: SequenceNumber, at id: ReplicaID) -> SequenceProgress {
     var progress: SequenceProgress =
       pbft(id).map { self.progress(of: n, at: $0) } ?? loggedProgress(of: n, at: id)
-    if let done = executed(at: n, by: id) {
-      if let held = progress.digest, held != done { progress.remark = .replacedBy(held) }
-      progress.digest = done
-    } else if (progress.votes != nil && withholds(n, id)) || hasUnsentProposal(at: n, id) {
+    if let executedDigest = executed(at: n, by: id) {
+      if let loggedDigest = progress.digest, loggedDigest != executedDigest {
+        progress.remark = .replacedBy(loggedDigest)
+      }
+      progress.digest = executedDigest
+    } else if (progress.votes != nil && isProposalWithheld(at: n, by: id))
+      || hasUnsentProposal(at: n, id)
+    {
       (progress.votes, progress.remark) = (nil, .withheld)
     }
     return progress
   }
 
   /// Returns the progress of a PBFT replica, or of its twin, on sequence number `n`.
-  package func progress(of n: SequenceNumber, at own: Replica) -> SequenceProgress {
-    let facts: SlotSummary = slotSummary(of: n, at: own)
-    var progress: SequenceProgress = SequenceProgress(sequence: n, digest: facts.digest)
-    let early: Int = facts.preparers.count + facts.committers.count
-    if n <= own.lastExecuted {
+  package func progress(of n: SequenceNumber, at replica: Replica) -> SequenceProgress {
+    let slot: SlotSummary = slotSummary(of: n, at: replica)
+    var progress: SequenceProgress = SequenceProgress(sequence: n, digest: slot.digest)
+    let voteCount: Int = slot.prepareVotes.count + slot.commitVotes.count
+    if n <= replica.lastExecuted {
       progress.phase = .executed
-      if n <= own.low { progress.remark = .discarded }
-    } else if facts.phase == .committed {
+      if n <= replica.low { progress.remark = .discarded }
+    } else if slot.phase == .committed {
       progress.phase = .committed
-      if own.lastExecuted.next < n { progress.remark = .waitsFor(own.lastExecuted.next) }
-    } else if facts.phase == .prepared {
-      (progress.phase, progress.votes) = (.prepared, VoteCount(.commit, facts.commits))
-    } else if facts.phase == .prePrepared {
-      (progress.phase, progress.votes) = (.prePrepared, VoteCount(.prepare, facts.prepares))
-    } else if facts.prePrepare != nil {
+      if replica.lastExecuted.next < n { progress.remark = .waitsFor(replica.lastExecuted.next) }
+    } else if slot.phase == .prepared {
+      (progress.phase, progress.votes) = (.prepared, VoteCount(.commit, slot.commits))
+    } else if slot.phase == .prePrepared {
+      (progress.phase, progress.votes) = (.prePrepared, VoteCount(.prepare, slot.prepares))
+    } else if slot.prePrepare != nil {
       progress.remark = .fetching
-    } else if let proof = facts.certificate {
+    } else if let proof = slot.certificate {
       (progress.digest, progress.remark) = (proof.digest, .preparedIn(proof.view))
-    } else if early > 0 {
-      progress.remark = .earlyVotes(early)
+    } else if voteCount > 0 {
+      progress.remark = .earlyVotes(voteCount)
     }
     // A replica accepts no votes while it changes view (§4.4).
-    if !own.isActive { progress.votes = nil }
-    if own.settings.hasOptimisations { addOptimisations(to: &progress, at: own) }
+    if !replica.isActive { progress.votes = nil }
+    if replica.settings.hasOptimisations { addOptimisations(to: &progress, at: replica) }
     if progress.phase == .prePrepared || progress.phase == .prepared, progress.remark == nil,
-      let view = facts.prePrepare?.view, view < own.view
+      let view = slot.prePrepare?.view, view < replica.view
     {
       progress.earlierView = view
     }
@@ -92,26 +96,28 @@ extension World {
   }
 
   /// Adds the details that arise only with MACs or the optimisations of section 5.
-  private func addOptimisations(to progress: inout SequenceProgress, at own: Replica) {
+  private func addOptimisations(to progress: inout SequenceProgress, at replica: Replica) {
     let n: SequenceNumber = progress.sequence
-    guard n > own.lastExecuted else {
-      if own.wasForwarded(n) { progress.remark = .forwarded }
+    guard n > replica.lastExecuted else {
+      if replica.wasForwarded(n) { progress.remark = .forwarded }
       return
     }
-    if let tentative = own.tentative, tentative.sequence == n {
+    if let tentative = replica.tentative, tentative.sequence == n {
       (progress.digest, progress.remark) = (tentative.batch.digest, .tentative)
-    } else if let undone = own.rollback(of: n) {
-      (progress.digest, progress.remark) = (undone.batch.digest, .rolledBack(undone.view))
-    } else if let held = own.unverifiedProposal(at: n) {
-      (progress.digest, progress.remark) = (held.batch.digest, .unverified)
+    } else if let rollback = replica.rollback(of: n) {
+      (progress.digest, progress.remark) = (rollback.batch.digest, .rolledBack(rollback.view))
+    } else if let proposal = replica.unverifiedProposal(at: n) {
+      (progress.digest, progress.remark) = (proposal.batch.digest, .unverified)
       progress.votes = VoteCount(
-        .prepare, have: own.vouchers(for: held.batch, at: n) - 1, need: own.settings.needs.weak - 1)
+        .prepare, have: replica.voucherCount(for: proposal.batch, at: n) - 1,
+        need: replica.settings.needs.weakQuorum - 1)
     }
-    let reports: [Digest] = own.decisions.filter { $0.sequence == n }.map(\.digest)
+    let reports: [Digest] = replica.decisions.filter { $0.sequence == n }.map(\.digest)
     if progress.votes == nil, progress.phase != .committed,
-      let most = reports.map({ digest in reports.count { $0 == digest } }).max()
+      let highestCount = reports.map({ digest in reports.count { $0 == digest } }).max()
     {
-      progress.votes = VoteCount(.decided, have: most, need: own.settings.needs.weak)
+      progress.votes = VoteCount(
+        .decided, have: highestCount, need: replica.settings.needs.weakQuorum)
     }
   }
 
@@ -133,23 +139,29 @@ extension World {
 
   /// The view of a VR log or the ballot of a Multi-Paxos entry, if the replica has moved to a later one.
   private func earlierView(of n: SequenceNumber, at id: ReplicaID) -> View? {
-    if let own = viewstamped(id), own.status == .viewChange, own.lastNormal < own.view {
-      return own.lastNormal
+    if let replica = viewstamped(id), replica.status == .viewChange,
+      replica.lastNormalView < replica.view
+    {
+      return replica.lastNormalView
     }
-    if let own = paxos(id), let ballot = own[n]?.ballot, ballot < own.promised { return ballot }
+    if let replica = paxos(id), let ballot = replica[n]?.ballot, ballot < replica.promised {
+      return ballot
+    }
     return nil
   }
 
   /// Whether a faulty primary has logged a batch without ever sending it in a PRE-PREPARE, so that
   /// the batch has no label (A, B, …).
   private func hasUnsentProposal(at n: SequenceNumber, _ id: ReplicaID) -> Bool {
-    guard isFaulty(id), let own = pbft(id)?.log[n]?.prePrepare, own.replica == id else {
+    guard isFaulty(id), let prePrepare = pbft(id)?.log[n]?.prePrepare, prePrepare.replica == id
+    else {
       return false
     }
-    return own.digest != Batch.null.digest && letters.firstIndex(of: own.digest) == nil
+    return prePrepare.digest != Batch.null.digest
+      && requestLabels.firstIndex(of: prePrepare.digest) == nil
   }
 
-  private func withholds(_ n: SequenceNumber, _ id: ReplicaID) -> Bool {
+  private func isProposalWithheld(at n: SequenceNumber, by id: ReplicaID) -> Bool {
     guard isFaulty(id), leads(id), let view = viewStatus(of: id)?.view,
       machines.allSatisfy({ $0 == id || digest(at: n, of: $0) == nil }),
       // NEW-VIEW and START-VIEW carry proposals, but have no sequence number for the filter below

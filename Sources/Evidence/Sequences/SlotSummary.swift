@@ -14,7 +14,7 @@ package struct SlotSummary: Hashable, Sendable {
   /// The numbers of matching PREPAREs and COMMITs, each with the number needed.
   package let prepares, commits: QuorumTally
   /// All logged PREPAREs and COMMITs in order of arrival, including those that do not match.
-  package let preparers, committers: [Vote]
+  package let prepareVotes, commitVotes: [Vote]
 
   /// A vote: its sender, its view and its digest.
   package struct Vote: Hashable, Sendable {
@@ -32,7 +32,7 @@ package struct SlotSummary: Hashable, Sendable {
 
   /// Whether the slot holds a proposal, a vote or a certificate.
   package var isInUse: Bool {
-    prePrepare != nil || !preparers.isEmpty || !committers.isEmpty || certificate != nil
+    prePrepare != nil || !prepareVotes.isEmpty || !commitVotes.isEmpty || certificate != nil
   }
 
   init(_ n: SequenceNumber, _ slot: Slot?, _ settings: Settings) {
@@ -42,31 +42,32 @@ package struct SlotSummary: Hashable, Sendable {
     prepares = QuorumTally(
       have: slot?.matchingPrepares(in: settings) ?? 0, need: settings.needs.prepares)
     commits = QuorumTally(have: slot?.matchingCommits() ?? 0, need: settings.needs.quorum)
-    preparers =
+    prepareVotes =
       slot?.prepares.map { Vote(replica: $0.replica, view: $0.view, digest: $0.digest) } ?? []
-    committers =
+    commitVotes =
       slot?.commits.map { Vote(replica: $0.replica, view: $0.view, digest: $0.digest) } ?? []
   }
 }
 
 extension World {
   /// Summarises the log slot for sequence number `n` at a replica or its twin.
-  package func slotSummary(of n: SequenceNumber, at own: Replica) -> SlotSummary {
+  package func slotSummary(of n: SequenceNumber, at replica: Replica) -> SlotSummary {
     // Logged votes belong to the replica's own epoch, even if a different membership will decide
     // this sequence number.
-    SlotSummary(n, own.log[n], own.log[n] == nil ? settings(at: n) : own.settings)
+    SlotSummary(n, replica.log[n], replica.log[n] == nil ? settings(at: n) : replica.settings)
   }
 
   /// Returns a summary of each non-empty log slot of a replica, in order.
-  package func slotsInUse(at own: Replica) -> [SlotSummary] {
-    own.log.slots.map { SlotSummary($0.sequence, $0, own.settings) }.filter(\.isInUse)
+  package func slotsInUse(at replica: Replica) -> [SlotSummary] {
+    replica.log.slots.map { SlotSummary($0.sequence, $0, replica.settings) }.filter(\.isInUse)
   }
 
   /// How many VIEW-CHANGEs a replica holds for the view that it is changing to, and how many it
   /// needs.
-  package func viewChangeTally(with own: Replica) -> QuorumTally {
+  package func viewChangeTally(with replica: Replica) -> QuorumTally {
     QuorumTally(
-      have: own.viewChanges.count { $0.view == own.view }, need: settings(of: own.view).needs.quorum
+      have: replica.viewChanges.count { $0.view == replica.view },
+      need: settings(of: replica.view).needs.quorum
     )
   }
 

@@ -22,13 +22,15 @@ extension World {
   /// The votes that a replica holds for the view that it is changing to; nil if it is not changing.
   package func viewChangeVotes(at id: ReplicaID) -> VoteCount? {
     guard viewStatus(of: id)?.isActive == false else { return nil }
-    if let own = pbft(id) { return VoteCount(.viewChange, viewChangeTally(with: own)) }
-    if let own = paxos(id) {
-      return VoteCount(.promise, have: own.promises.count, need: settings.needs.newView)
+    if let replica = pbft(id) { return VoteCount(.viewChange, viewChangeTally(with: replica)) }
+    if let replica = paxos(id) {
+      return VoteCount(.promise, have: replica.promises.count, need: settings.needs.newView)
     }
     // In VR only the new primary collects logs (VRR 4.2).
-    guard let own = viewstamped(id), own.status == .viewChange, own.isPrimary else { return nil }
-    return VoteCount(.doViewChange, have: own.offers.count, need: settings.needs.newView)
+    guard let replica = viewstamped(id), replica.status == .viewChange, replica.isPrimary else {
+      return nil
+    }
+    return VoteCount(.doViewChange, have: replica.doViewChanges.count, need: settings.needs.newView)
   }
 
   /// Whether a client has enough matching replies, but only digests of the result (§5.1).
@@ -46,6 +48,8 @@ extension World {
     let matching: [Int] = client.replies.map { reply in
       client.replies.count { $0.result == reply.result }
     }
-    return VoteCount(.reply, have: matching.max() ?? 0, need: settings.need(.replies).now)
+    return VoteCount(
+      .reply, have: matching.max() ?? 0,
+      need: settings.voteRequirement(for: .replies).effectiveCount)
   }
 }

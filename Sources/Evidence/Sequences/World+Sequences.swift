@@ -5,7 +5,7 @@ package import Simulation
 extension World {
   /// The highest sequence number that any replica holds or has executed; zero if there is none.
   package var lastSequence: SequenceNumber {
-    let used: [SequenceNumber] = summaries.map { max($0.lastUsed, $0.lastExecuted) }
+    let used: [SequenceNumber] = summaries.map { max($0.lastLoggedSequence, $0.lastExecuted) }
     // After a view change a replica may hold nothing but a certificate.
     let certified: [SequenceNumber] = pbftReplicas.compactMap {
       $0.log.slots.last { $0.certificate != nil }?.sequence
@@ -36,8 +36,8 @@ extension World {
     let last: SequenceNumber = min(lastSequence, first + settings.assignAhead)
     return stride(from: first.number, through: last.number, by: 1).lazy.map(SequenceNumber.init)
       .first { n in
-        let held: [Digest] = running.compactMap { digest(at: n, of: $0) }
-        return held.contains { $0 != held[0] }
+        let digests: [Digest] = running.compactMap { digest(at: n, of: $0) }
+        return digests.contains { $0 != digests[0] }
       }
   }
 
@@ -51,10 +51,10 @@ extension World {
 
   /// The digest under which a request has been proposed; nil if no proposal of it is known.
   package func proposal(of request: Request) -> Digest? {
-    let alone: Digest = Batch([request]).digest
-    if letters.firstIndex(of: alone) != nil { return alone }
+    let singleRequestDigest: Digest = Batch([request]).digest
+    if requestLabels.firstIndex(of: singleRequestDigest) != nil { return singleRequestDigest }
     return pbftReplicas.lazy.flatMap(\.log.slots).compactMap(\.batch).first {
-      $0.requests.contains(request) && letters.firstIndex(of: $0.digest) != nil
+      $0.requests.contains(request) && requestLabels.firstIndex(of: $0.digest) != nil
     }?.digest
   }
 }

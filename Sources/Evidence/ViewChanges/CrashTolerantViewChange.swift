@@ -4,13 +4,13 @@ internal import Simulation
 /// The messages of one view change of VR or one election of Multi-Paxos, with their deliveries.
 struct CrashTolerantViewChange: Sendable {
   let view: View
-  let count: Int
+  let replicaCount: Int
   /// One tracked message per sender and kind; a resend is recorded under the original message.
   private var messages: [TrackedMessage<CrashTolerantMessage>] = []
   /// The digests that the leader of a ballot re-proposed when it was elected.
   private(set) var reproposals: [SequenceNumber: Digest] = [:]
 
-  init(view: View, count: Int) { (self.view, self.count) = (view, count) }
+  init(view: View, replicaCount: Int) { (self.view, self.replicaCount) = (view, replicaCount) }
 
   func message(_ kind: Message.Kind, from sender: ReplicaID) -> TrackedMessage<
     CrashTolerantMessage
@@ -22,10 +22,12 @@ struct CrashTolerantViewChange: Sendable {
     messages.firstIndex { $0.sender == sender && Message.benign($0.content).kind == kind }
   }
 
-  mutating func take(
+  mutating func record(
     _ event: DeliveryEvent, about message: CrashTolerantMessage, at recipient: ReplicaID
   ) {
-    guard message.view == view, message.replica.index < count, event.copy != nil else { return }
+    guard message.view == view, message.replica.index < replicaCount, event.copy != nil else {
+      return
+    }
     if case .accept(let batch, let n, _) = message.content {
       reproposals[n] = batch.digest
       return
@@ -39,10 +41,10 @@ struct CrashTolerantViewChange: Sendable {
     if index == messages.count {
       messages.append(
         TrackedMessage(
-          message, from: message.replica, number: 0, event.time, event.step, count,
+          message, from: message.replica, version: 0, event.time, event.step, replicaCount,
           isRenewable: false))
-      messages[index].becameOwn(event.time, event.step)
+      messages[index].markHeldBySender(event.time, event.step)
     }
-    messages[index].take(status, from: event, at: recipient)
+    messages[index].record(status, from: event, at: recipient)
   }
 }

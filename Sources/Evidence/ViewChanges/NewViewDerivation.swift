@@ -28,7 +28,7 @@ package struct NewViewRow: Hashable, Sendable {
 /// How the set O follows from V, for a NEW-VIEW that was sent or for one that would be sent now.
 package struct NewViewDerivation: Sendable {
   /// The set V.
-  package let members: [ViewChange]
+  package let viewChanges: [ViewChange]
   /// The set O as computed from V; empty while ``isDecided`` is false.
   package let selection: Selection
   /// With MACs: the result of the decision procedure over the claims in V.
@@ -41,74 +41,77 @@ package struct NewViewDerivation: Sendable {
   package let rulesOff: RuleSet
 
   /// The maximum number of rows, beyond which a table is too long to read.
-  package static let mostRows = 200
+  package static let maxRows = 200
 
   /// Derives O from V with the same function that the primary uses to propose and the backups use
   /// to verify (§4.4).
   package init(
-    from members: [ViewChange], _ newView: TrackedMessage<NewView>?, rulesOff: RuleSet,
+    from viewChanges: [ViewChange], _ newView: TrackedMessage<NewView>?, rulesOff: RuleSet,
     under settings: Settings
   ) {
-    self.members = members
+    self.viewChanges = viewChanges
     self.newView = newView
     self.rulesOff = rulesOff
     let decision: ClaimDecision? =
       settings.usesMACs
       ? ClaimDecision(
-        members, members: settings.members, logSize: settings.logSize, rulesOff: rulesOff) : nil
-    let decided: Selection? =
+        viewChanges, members: settings.members, logSize: settings.logSize, rulesOff: rulesOff) : nil
+    let decidedSelection: Selection? =
       switch decision?.choice {
-      case nil: Selection(from: members, rulesOff: rulesOff)
+      case nil: Selection(from: viewChanges, rulesOff: rulesOff)
       case .decided(let selection): selection
       case .waits: nil
       }
-    let selection: Selection = decided ?? Selection(from: [], rulesOff: rulesOff)
-    (self.selection, self.decision, isDecided) = (selection, decision, decided != nil)
-    let sent = newView?.content.prePrepares
-    var numbers = Set(selection.rows.prefix(Self.mostRows).map(\.sequence))
-    for proposal in sent?.prefix(Self.mostRows) ?? [] { numbers.insert(proposal.sequence) }
-    for row in decision?.rows.prefix(Self.mostRows) ?? [] { numbers.insert(row.sequence) }
-    // Include every sequence number in the range, so that an omitted null request shows as a gap.
-    let last = min(selection.maxS, selection.minS + Self.mostRows).number
-    for n in selection.minS.number..<max(last, selection.minS.number) {
-      numbers.insert(SequenceNumber(n + 1))
+    let selection: Selection = decidedSelection ?? Selection(from: [], rulesOff: rulesOff)
+    (self.selection, self.decision, isDecided) = (selection, decision, decidedSelection != nil)
+    let sentProposals = newView?.content.prePrepares
+    var sequences = Set(selection.rows.prefix(Self.maxRows).map(\.sequence))
+    for proposal in sentProposals?.prefix(Self.maxRows) ?? [] {
+      sequences.insert(proposal.sequence)
     }
-    rows = numbers.sorted().prefix(Self.mostRows).map { n in
+    for row in decision?.rows.prefix(Self.maxRows) ?? [] { sequences.insert(row.sequence) }
+    // Include every sequence number in the range, so that an omitted null request shows as a gap.
+    let last = min(selection.maxS, selection.minS + Self.maxRows).number
+    for n in selection.minS.number..<max(last, selection.minS.number) {
+      sequences.insert(SequenceNumber(n + 1))
+    }
+    rows = sequences.sorted().prefix(Self.maxRows).map { n in
       let computed = selection.rows.first { $0.sequence == n }
-      let proposed = sent?.first { $0.sequence == n }?.digest
+      let proposed = sentProposals?.first { $0.sequence == n }?.digest
       return NewViewRow(
-        sequence: n, proofs: Self.proofs(of: n, in: members), computed: computed,
-        proposed: proposed, isWrong: sent != nil && decided != nil && proposed != computed?.digest,
+        sequence: n, proofs: Self.proofs(of: n, in: viewChanges), computed: computed,
+        proposed: proposed,
+        isWrong: sentProposals != nil && decidedSelection != nil && proposed != computed?.digest,
         claims: decision?.rows.first { $0.sequence == n })
     }
   }
 
   private static func proofs(
-    of n: SequenceNumber, in members: [ViewChange]
+    of n: SequenceNumber, in viewChanges: [ViewChange]
   ) -> [NewViewRow.Proof] {
     var proofs: [NewViewRow.Proof] = []
-    for member in members {
-      for proof in member.prepared where proof.sequence == n {
-        if let place = proofs.firstIndex(where: {
+    for viewChange in viewChanges {
+      for proof in viewChange.prepared where proof.sequence == n {
+        if let index = proofs.firstIndex(where: {
           $0.view == proof.view && $0.digest == proof.digest
         }) {
-          proofs[place].holders.append(member.replica)
+          proofs[index].holders.append(viewChange.replica)
         } else {
           proofs.append(
-            NewViewRow.Proof(view: proof.view, digest: proof.digest, holders: [member.replica]))
+            NewViewRow.Proof(view: proof.view, digest: proof.digest, holders: [viewChange.replica]))
         }
       }
     }
-    for place in proofs.indices { proofs[place].holders.sort() }
+    for index in proofs.indices { proofs[index].holders.sort() }
     return proofs.sorted { ($1.view, $0.holders[0]) < ($0.view, $1.holders[0]) }
   }
 
   /// Whether the NEW-VIEW proposes exactly the set O that follows from V; true if there is no
   /// NEW-VIEW yet.
-  package var isRight: Bool {
-    guard let sent = newView?.content.prePrepares else { return true }
-    return isDecided && sent.map(\.sequence) == selection.rows.map(\.sequence)
-      && sent.map(\.digest) == selection.rows.map(\.digest)
+  package var isCorrect: Bool {
+    guard let sentProposals = newView?.content.prePrepares else { return true }
+    return isDecided && sentProposals.map(\.sequence) == selection.rows.map(\.sequence)
+      && sentProposals.map(\.digest) == selection.rows.map(\.digest)
   }
 }
 
@@ -119,7 +122,8 @@ extension ViewChangeRecord {
     newViews.isEmpty
       ? [
         NewViewDerivation(
-          from: gathered(in: world), nil, rulesOff: world.rulesOff, under: world.settings(of: view))
+          from: provisionalViewChanges(in: world), nil, rulesOff: world.rulesOff,
+          under: world.settings(of: view))
       ]
       : newViews.map { derivation(of: $0, in: world) }
   }
@@ -135,10 +139,11 @@ extension ViewChangeRecord {
   /// Whether the new primary lacks the requests for `digest`, since a PRE-PREPARE in O carries only
   /// the digest.
   package func needsRequests(of digest: Digest, at n: SequenceNumber, in world: World) -> Bool {
-    guard let own = newPrimary(in: world) else { return false }
-    guard digest != Batch.null.digest, own.view == view || !own.isActive, own.view <= view,
-      n > own.lastExecuted
+    guard let replica = newPrimary(in: world) else { return false }
+    guard digest != Batch.null.digest, replica.view == view || !replica.isActive,
+      replica.view <= view,
+      n > replica.lastExecuted
     else { return false }
-    return !(own.log[n]?.batches.contains { $0.digest == digest } ?? false)
+    return !(replica.log[n]?.batches.contains { $0.digest == digest } ?? false)
   }
 }

@@ -29,12 +29,12 @@ extension Replica {
     let decision: ClaimDecision = ClaimDecision(
       usable, members: settings.members, logSize: settings.logSize, rulesOff: settings.rulesOff)
     if case .decided(let selection) = decision.choice {
-      return missingBodies(of: selection).first.map { .missingBody($0.sequence, $0.digest) }
+      return missingBatches(of: selection).first.map { .missingBody($0.sequence, $0.digest) }
     }
-    guard let open = decision.rows.first(where: { $0.outcome == .waits }) else {
-      return .checkpoint(holders: decision.weak, quorum: decision.quorum)
+    guard let undecidedRow = decision.rows.first(where: { $0.outcome == .waits }) else {
+      return .checkpoint(holders: decision.weakQuorum, quorum: decision.quorum)
     }
-    return .undecided(open, vouchers: decision.weak, quorum: decision.quorum)
+    return .undecided(undecidedRow, vouchers: decision.weakQuorum, quorum: decision.quorum)
   }
 
   /// Returns the VIEW-CHANGEs that this backup must still verify before it can accept its buffered

@@ -3,7 +3,7 @@ internal import Simulation
 
 /// The delivery status of a VIEW-CHANGE or NEW-VIEW at one replica, and when it last changed.
 package struct DeliveryRecord: Hashable, Sendable {
-  package internal(set) var fate = DeliveryStatus.unsent
+  package internal(set) var status = DeliveryStatus.unsent
   /// The time of the last status change; `step` is the corresponding step.
   package internal(set) var time = Instant.start
   package internal(set) var step = 0
@@ -14,10 +14,10 @@ package struct DeliveryRecord: Hashable, Sendable {
   ///
   /// A counted message stays counted, and a message rejected for its content is rejected every
   /// time.
-  var isSettled: Bool { fate.mark == .counts || fate.mark == .refused }
+  var isSettled: Bool { status.category == .counted || status.category == .rejected }
 
   /// Whether the replica received the message from another replica and counts it.
-  package var counts: Bool { fate.hasArrived && fate.mark == .counts }
+  package var isCounted: Bool { status.hasArrived && status.category == .counted }
 }
 
 /// A message with its delivery status at every replica.
@@ -26,7 +26,7 @@ package struct TrackedMessage<Content: Hashable & Sendable>: Sendable {
   /// The sender that the message claims to have.
   package let sender: ReplicaID
   /// The index, from zero, of this message among the differing messages of the same sender.
-  package internal(set) var number: Int
+  package internal(set) var version: Int
   package let time: Instant
   package let step: Int
   /// The latest delivery outcome at each replica, indexed by replica.
@@ -34,21 +34,22 @@ package struct TrackedMessage<Content: Hashable & Sendable>: Sendable {
   /// Every copy, with its recipient.
   package private(set) var copies: [(id: Int, to: ReplicaID)] = []
   /// The copies in flight to each replica; the arrival time is nil while a copy is held.
-  private var live: [[(id: Int, arrives: Instant?)]]
+  private var inFlightCopies: [[(id: Int, arrives: Instant?)]]
 
   /// Whether the message can be resent with fresh MACs, so that one copy can count after another
   /// was rejected.
   private let isRenewable: Bool
 
   init(
-    _ content: Content, from sender: ReplicaID, number: Int, _ time: Instant, _ step: Int, _ n: Int,
+    _ content: Content, from sender: ReplicaID, version: Int, _ time: Instant, _ step: Int,
+    _ replicaCount: Int,
     isRenewable: Bool
   ) {
     self.isRenewable = isRenewable
-    (self.content, self.sender, self.number) = (content, sender, number)
+    (self.content, self.sender, self.version) = (content, sender, version)
     (self.time, self.step) = (time, step)
-    arrivals = Array(repeating: DeliveryRecord(), count: n)
-    live = Array(repeating: [], count: n)
+    arrivals = Array(repeating: DeliveryRecord(), count: replicaCount)
+    inFlightCopies = Array(repeating: [], count: replicaCount)
   }
 
   /// Returns the delivery status at a replica: a settled outcome, or else the copy that arrives
@@ -56,63 +57,64 @@ package struct TrackedMessage<Content: Hashable & Sendable>: Sendable {
   package func arrival(at replica: ReplicaID) -> DeliveryRecord {
     var arrival = arrivals[replica.index]
     if isSettled(arrival) { return arrival }
-    let copies = live[replica.index]
-    guard let held = copies.first else { return arrival }
-    let coming = copies.compactMap { copy in copy.arrives.map { (copy.id, $0) } }
-    if let (id, arrives) = coming.min(by: { $0.1 < $1.1 }) {
-      (arrival.id, arrival.fate) = (id, .onItsWay(arrives: arrives))
+    let copies = inFlightCopies[replica.index]
+    guard let firstCopy = copies.first else { return arrival }
+    let scheduledCopies = copies.compactMap { copy in copy.arrives.map { (copy.id, $0) } }
+    if let (id, arrives) = scheduledCopies.min(by: { $0.1 < $1.1 }) {
+      (arrival.id, arrival.status) = (id, .onItsWay(arrives: arrives))
     } else {
-      (arrival.id, arrival.fate) = (held.id, .held)
+      (arrival.id, arrival.status) = (firstCopy.id, .held)
     }
     return arrival
   }
 
   private func isSettled(_ arrival: DeliveryRecord) -> Bool {
-    arrival.isSettled && !(isRenewable && arrival.fate.refusal?.rejectsMAC == true)
+    arrival.isSettled && !(isRenewable && arrival.status.rejection?.rejectsMAC == true)
   }
 
   /// Whether a faulty sender created the message but sent it to no replica.
-  package var isKeptBack: Bool {
+  package var isWithheld: Bool {
     arrivals.indices.allSatisfy { index in
-      let fate = arrival(at: ReplicaID(index)).fate
-      return fate == .unsent || fate == .lost(.withheld)
+      let status = arrival(at: ReplicaID(index)).status
+      return status == .unsent || status == .lost(.withheld)
     }
   }
 
   /// Whether the sender has logged the message but sent it to no other replica.
   var isOnlyAtSender: Bool {
     arrivals.indices.allSatisfy { index in
-      let fate: DeliveryStatus = arrival(at: ReplicaID(index)).fate
-      return index == sender.index ? fate == .own : fate == .unsent || fate == .lost(.withheld)
+      let status: DeliveryStatus = arrival(at: ReplicaID(index)).status
+      return index == sender.index
+        ? status == .own : status == .unsent || status == .lost(.withheld)
     }
   }
 
   /// Records a new status for one copy; pass `gone` if the copy was altered into a different
   /// message.
-  mutating func take(_ status: DeliveryStatus, from event: DeliveryEvent, at to: ReplicaID) {
+  mutating func record(_ status: DeliveryStatus, from event: DeliveryEvent, at to: ReplicaID) {
     if let id = event.copy?.id {
-      live[to.index].removeAll { $0.id == id }
+      inFlightCopies[to.index].removeAll { $0.id == id }
       // A copy delivered to a replica's twin never reaches the replica itself.
       if status == .gone || event.isAtTwin { return }
       if !copies.contains(where: { $0.id == id }) { copies.append((id, to)) }
-      if status.isPending { live[to.index].append((id, status.arrives)) }
+      if status.isPending { inFlightCopies[to.index].append((id, status.arrivalTime)) }
     }
     guard !isSettled(arrivals[to.index]) else { return }
     (arrivals[to.index].time, arrivals[to.index].step) = (event.time, event.step)
     guard !status.isPending else { return }
-    arrivals[to.index].fate = status
+    arrivals[to.index].status = status
     arrivals[to.index].id = event.copy?.id ?? arrivals[to.index].id
   }
 
   /// Records that the sender holds its own message, which needs no delivery.
-  mutating func becameOwn(_ time: Instant, _ step: Int) {
-    arrivals[sender.index] = DeliveryRecord(fate: .own, time: time, step: step)
+  mutating func markHeldBySender(_ time: Instant, _ step: Int) {
+    arrivals[sender.index] = DeliveryRecord(status: .own, time: time, step: step)
   }
 
   /// Records that a replica lost the message on restart, because its disk stores only its own
   /// messages.
-  mutating func restarted(_ replica: ReplicaID, _ time: Instant, _ step: Int) {
-    guard arrivals[replica.index].counts else { return }
-    arrivals[replica.index] = DeliveryRecord(fate: .gone, time: time, step: step)
+  mutating func recordRestart(_ replica: ReplicaID, _ time: Instant, _ step: Int) {
+    guard arrivals[replica.index].isCounted else { return }
+    arrivals[replica.index] = DeliveryRecord(status: .gone, time: time, step: step)
   }
 }

@@ -5,21 +5,21 @@ package import Simulation
 package enum ViewChangeProgress: Hashable, Sendable {
   case crashed(since: Instant?)
   /// The replica is changing to a higher view, or is active in one.
-  case beyond(View, isActive: Bool)
-  case works(since: Instant?, leads: Bool)
+  case inHigherView(View, isActive: Bool)
+  case active(since: Instant?, leads: Bool)
   /// The replica is in a lower view, and has `have` of the `need` VIEW-CHANGEs that would make it
   /// join the view change.
-  case notAsked(View, isActive: Bool, have: Int, need: VoteRequirement)
+  case inLowerView(View, isActive: Bool, have: Int, need: VoteRequirement)
   /// The replica is the new primary, and has `have` of the `need` VIEW-CHANGEs for its NEW-VIEW.
-  case collects(have: Int, need: VoteRequirement)
+  case collectingViewChanges(have: Int, need: VoteRequirement)
   /// With MACs: the replica is the new primary and has enough VIEW-CHANGEs, but cannot use them
   /// yet.
   case obstructed(NewViewObstacle)
   /// With MACs: the replica has the NEW-VIEW, but cannot verify the included VIEW-CHANGEs of these
   /// replicas.
-  case verifies([ReplicaID])
+  case verifyingViewChanges([ReplicaID])
   /// The replica has too few VIEW-CHANGEs to start its timer for the NEW-VIEW.
-  case waitsForOthers(have: Int, need: VoteRequirement)
+  case waitsForViewChanges(have: Int, need: VoteRequirement)
   /// The replica is waiting for the NEW-VIEW, which has this delivery status; nil if none was sent
   /// to it.
   case waitsForNewView(DeliveryRecord?)
@@ -28,36 +28,39 @@ package enum ViewChangeProgress: Hashable, Sendable {
 extension ViewChangeRecord {
   /// Returns a replica's progress in this view change.
   package func progress(of id: ReplicaID, in world: World) -> ViewChangeProgress {
-    guard let own = world.pbft(id) else { return .waitsForNewView(nil) }
+    guard let replica = world.pbft(id) else { return .waitsForNewView(nil) }
     let settings = world.settings(of: view)
-    if world.isCrashed(id) { return .crashed(since: crashed[id.index]) }
-    if own.view > view { return .beyond(own.view, isActive: own.isActive) }
-    let unconfirmed: [ReplicaID] = own.unconfirmedViewChanges(for: view).map(\.replica)
-    if !unconfirmed.isEmpty { return .verifies(unconfirmed.sorted()) }
-    if own.view < view {
+    if world.isCrashed(id) { return .crashed(since: crashTimes[id.index]) }
+    if replica.view > view { return .inHigherView(replica.view, isActive: replica.isActive) }
+    let unconfirmed: [ReplicaID] = replica.unconfirmedViewChanges(for: view).map(\.replica)
+    if !unconfirmed.isEmpty { return .verifyingViewChanges(unconfirmed.sorted()) }
+    if replica.view < view {
       // With f + 1 VIEW-CHANGEs from others for higher views, a replica joins the smallest of those
       // views (§4.5.2).
-      let higher = own.viewChanges.count { $0.replica != id && $0.view > own.view }
-      return .notAsked(own.view, isActive: own.isActive, have: higher, need: settings.need(.join))
+      let higherViewCount = replica.viewChanges.count { $0.replica != id && $0.view > replica.view }
+      return .inLowerView(
+        replica.view, isActive: replica.isActive, have: higherViewCount,
+        need: settings.voteRequirement(for: .join))
     }
-    if own.isActive {
-      return .works(since: entered[id.index]?.time, leads: own.isPrimary)
+    if replica.isActive {
+      return .active(since: viewEntries[id.index]?.time, leads: replica.isPrimary)
     }
-    if let obstacle = own.newViewObstacle { return .obstructed(obstacle) }
-    if own.isPrimary {
-      return .collects(
-        have: own.viewChanges.count { $0.view == view }, need: settings.need(.newView))
+    if let obstacle = replica.newViewObstacle { return .obstructed(obstacle) }
+    if replica.isPrimary {
+      return .collectingViewChanges(
+        have: replica.viewChanges.count { $0.view == view },
+        need: settings.voteRequirement(for: .newView))
     }
     // The wait for the NEW-VIEW starts with 2f + 1 VIEW-CHANGEs for this view or higher ones (§4.5.2).
-    let have = own.viewChanges.count { $0.view >= view }
+    let have = replica.viewChanges.count { $0.view >= view }
     // Report a withheld NEW-VIEW only if no other NEW-VIEW was sent to this replica.
-    let arrivals = newViews.filter { !$0.isKeptBack }.map { $0.arrival(at: id) }
+    let arrivals = newViews.filter { !$0.isWithheld }.map { $0.arrival(at: id) }
     let newView =
-      arrivals.last { $0.fate != .unsent }
-      ?? newViews.map { $0.arrival(at: id) }.last { $0.fate != .unsent }
-    let need = settings.need(.quorum)
-    guard have >= need.now || newView != nil else {
-      return .waitsForOthers(have: have, need: need)
+      arrivals.last { $0.status != .unsent }
+      ?? newViews.map { $0.arrival(at: id) }.last { $0.status != .unsent }
+    let need = settings.voteRequirement(for: .quorum)
+    guard have >= need.effectiveCount || newView != nil else {
+      return .waitsForViewChanges(have: have, need: need)
     }
     return .waitsForNewView(newView)
   }
@@ -67,17 +70,17 @@ extension ViewChangeRecord {
   package func missingViewChanges(_ id: ReplicaID, in world: World) -> [(
     sender: ReplicaID, arrival: DeliveryRecord?
   )] {
-    guard let own = world.pbft(id) else { return [] }
+    guard let replica = world.pbft(id) else { return [] }
     let isPrimary = world.settings(of: view).primary(of: view) == id
     return world.settings(of: view).members.replicas.compactMap { sender in
       if sender == id { return nil }
-      let held = own.viewChanges.first { $0.replica == sender }?.view
+      let loggedView = replica.viewChanges.first { $0.replica == sender }?.view
       // The new primary needs VIEW-CHANGEs for exactly this view; backups also count those for
       // higher views (§4.5.2).
-      if let held, isPrimary ? held == view : held >= view { return nil }
+      if let loggedView, isPrimary ? loggedView == view : loggedView >= view { return nil }
       let arrivals = viewChanges.filter { $0.sender == sender }.map { $0.arrival(at: id) }
-      let onItsWay = arrivals.first { $0.fate.arrives != nil }
-      return (sender, onItsWay ?? arrivals.last { $0.fate != .unsent })
+      let inFlight = arrivals.first { $0.status.arrivalTime != nil }
+      return (sender, inFlight ?? arrivals.last { $0.status != .unsent })
     }
   }
 
@@ -88,8 +91,10 @@ extension ViewChangeRecord {
 
   /// The replicas that have acknowledged a VIEW-CHANGE to the new primary, other than its author.
   package func acknowledgers(of viewChange: ViewChange, in world: World) -> [ReplicaID] {
-    if let own = newPrimary(in: world), own.view < view || (own.view == view && !own.isActive) {
-      return own.acknowledgers(of: viewChange)
+    if let replica = newPrimary(in: world),
+      replica.view < view || (replica.view == view && !replica.isActive)
+    {
+      return replica.acknowledgers(of: viewChange)
     }
     return acknowledgements.filter {
       $0.digest == viewChange.digest && $0.replica != viewChange.replica
@@ -104,45 +109,49 @@ extension ViewChangeRecord {
   }
 
   /// Returns the set V from which the new primary would compute O at this moment.
-  package func gathered(in world: World) -> [ViewChange] {
+  package func provisionalViewChanges(in world: World) -> [ViewChange] {
     let settings: Settings = world.settings(of: view)
-    let members: [ViewChange] = heldByPrimary(in: world)
-    let mine = members.filter { $0.replica == settings.primary(of: view) }.prefix(1)
-    let others = members.filter { $0.replica != settings.primary(of: view) }
+    let candidates: [ViewChange] = heldByPrimary(in: world)
+    let fromPrimary = candidates.filter { $0.replica == settings.primary(of: view) }.prefix(1)
+    let fromBackups = candidates.filter { $0.replica != settings.primary(of: view) }
     if settings.usesMACs {
       let need: Int = acknowledgementsNeeded(in: world)
-      return Array(mine) + others.filter { acknowledgers(of: $0, in: world).count >= need }
+      return Array(fromPrimary)
+        + fromBackups.filter { acknowledgers(of: $0, in: world).count >= need }
     }
     // V consists of the first 2f + 1 VIEW-CHANGEs to arrive, including the primary's own (§4.4).
-    return Array(mine) + others.prefix(max(settings.needs.newView - mine.count, 0))
+    return Array(fromPrimary)
+      + fromBackups.prefix(max(settings.needs.newView - fromPrimary.count, 0))
   }
 
   /// Returns the VIEW-CHANGEs that the new primary holds, or had received before it crashed or left
   /// for a higher view.
   package func heldByPrimary(in world: World) -> [ViewChange] {
-    guard let own = newPrimary(in: world) else { return [] }
-    let primary: ReplicaID = own.id
-    var members: [ViewChange]
-    if own.view <= view, !world.isCrashed(primary) {
-      members = own.viewChanges.filter { $0.view == view }
+    guard let replica = newPrimary(in: world) else { return [] }
+    let primary: ReplicaID = replica.id
+    var result: [ViewChange]
+    if replica.view <= view, !world.isCrashed(primary) {
+      result = replica.viewChanges.filter { $0.view == view }
     } else {
-      members =
-        viewChanges.filter { $0.arrivals[primary.index].counts }
+      result =
+        viewChanges.filter { $0.arrivals[primary.index].isCounted }
         .sorted { $0.arrivals[primary.index].step < $1.arrivals[primary.index].step }
         .map(\.content)
-      if asked[primary.index] != nil {
-        members += viewChanges.filter { $0.arrivals[primary.index].fate == .own }.map(\.content)
+      if initiations[primary.index] != nil {
+        result += viewChanges.filter { $0.arrivals[primary.index].status == .own }.map(\.content)
       }
     }
-    return members
+    return result
   }
 
   /// Whether no other member has entered the view, because the NEW-VIEW was rejected and no copy is
   /// still in flight.
-  package func isAlone(_ id: ReplicaID, in world: World) -> Bool {
+  package func isAloneInView(_ id: ReplicaID, in world: World) -> Bool {
     let others = world.settings(of: view).members.replicas.filter { $0 != id }
-    let marks = others.flatMap { other in newViews.map { $0.arrival(at: other).fate.mark } }
-    return others.allSatisfy { entered[$0.index] == nil } && marks.contains(.refused)
-      && !marks.contains(.onItsWay)
+    let categories = others.flatMap { other in
+      newViews.map { $0.arrival(at: other).status.category }
+    }
+    return others.allSatisfy { viewEntries[$0.index] == nil } && categories.contains(.rejected)
+      && !categories.contains(.inFlight)
   }
 }

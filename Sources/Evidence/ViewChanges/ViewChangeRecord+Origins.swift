@@ -15,29 +15,30 @@ extension ViewChangeRecord {
     case altered
   }
 
-  package func origin(of sent: TrackedMessage<ViewChange>, in world: World) -> Origin {
-    guard sent.content.isOfAuthor else { return .forged }
-    let hasTwin: Bool = askedByTwin.contains(sent.sender) || world.twin(of: sent.sender) != nil
-    guard let initiation = asked[sent.sender.index], initiation.step <= sent.step else {
+  package func origin(of message: TrackedMessage<ViewChange>, in world: World) -> Origin {
+    guard message.content.isFromClaimedSender else { return .forged }
+    let hasTwin: Bool =
+      initiatedByTwin.contains(message.sender) || world.twin(of: message.sender) != nil
+    guard let initiation = initiations[message.sender.index], initiation.step <= message.step else {
       return hasTwin ? .twin : .forged
     }
-    let own: [ViewChange] = genuine.filter { $0.replica == sent.sender }
-    guard world.isFaulty(sent.sender), !own.isEmpty,
-      !own.contains(where: { $0.digest == sent.content.digest })
+    let genuineVersions: [ViewChange] = genuineViewChanges.filter { $0.replica == message.sender }
+    guard world.isFaulty(message.sender), !genuineVersions.isEmpty,
+      !genuineVersions.contains(where: { $0.digest == message.content.digest })
     else { return .replica(initiation) }
     if hasTwin { return .twin }
-    return own.contains(where: sent.content.claimsNoMore) ? .altered : .forged
+    return genuineVersions.contains(where: message.content.claimsNoMore) ? .altered : .forged
   }
 }
 
 extension ViewChange {
   fileprivate func claimsNoMore(than other: ViewChange) -> Bool {
-    guard let claims, let others = other.claims else {
+    guard let claims, let otherClaims = other.claims else {
       return stable == other.stable && prepared.allSatisfy { other.prepared.contains($0) }
     }
-    return claims.low == others.low
-      && claims.checkpoints.allSatisfy { others.checkpoints.contains($0) }
-      && claims.prepared.allSatisfy { others.prepared.contains($0) }
-      && claims.prePrepared.allSatisfy { others.prePrepared.contains($0) }
+    return claims.low == otherClaims.low
+      && claims.checkpoints.allSatisfy { otherClaims.checkpoints.contains($0) }
+      && claims.prepared.allSatisfy { otherClaims.prepared.contains($0) }
+      && claims.prePrepared.allSatisfy { otherClaims.prePrepared.contains($0) }
   }
 }

@@ -8,27 +8,29 @@ internal import Simulation
 /// while it is still in the view.
 extension ViewChangeTable {
   mutating func fillForCrashTolerant(in world: World) {
-    let known: ReplicationProtocol = world.settings.protocol
+    let replicationProtocol: ReplicationProtocol = world.settings.protocol
     let (announcement, report): (Message.Kind, Message.Kind) = (
-      known.viewChangeKinds[0], known.viewChangeVoteKind
+      replicationProtocol.viewChangeKinds[0], replicationProtocol.viewChangeVoteKind
     )
-    let others: [ReplicaID] = recipients(in: world).filter { !known.hasBallots || $0 != primary }
+    let others: [ReplicaID] = recipients(in: world).filter {
+      !replicationProtocol.hasBallots || $0 != primary
+    }
     columns =
       (primary.map { [Column(kind: report, recipient: $0)] } ?? [])
       + others.map { Column(kind: announcement, recipient: $0) }
     reports = members.map { id in
       var row: Row = Row(id: .report(id, version: 0), sender: id, status: status(of: id, in: world))
       for kind in [announcement, report] {
-        guard let sent = record.crashTolerant.message(kind, from: id) else { continue }
-        row.deliveries.merge(deliveries(of: sent, kind, under: kind)) { $1 }
-        row.step = sent.step
-        row.take(sent.content.content)
+        guard let message = record.crashTolerant.message(kind, from: id) else { continue }
+        row.deliveries.merge(deliveries(of: message, kind, under: kind)) { $1 }
+        row.step = message.step
+        row.fill(from: message.content.content)
       }
       return row
     }
     var result: Row = Row(id: .result(0), sender: primary ?? members[0], status: .provisional)
     if let primary {
-      if known.hasBallots {
+      if replicationProtocol.hasBallots {
         fillElection(&result, by: primary, in: world)
       } else {
         fillViewChange(&result, by: primary, in: world)
@@ -41,39 +43,39 @@ extension ViewChangeTable {
 
   private mutating func fillViewChange(_ result: inout Row, by primary: ReplicaID, in world: World)
   {
-    if let own = world.viewstamped(primary), own.view == view {
-      for offer in own.offers {
-        report(of: offer.replica) {
-          $0.take(.doViewChange(offer.log, lastNormal: offer.lastNormal))
+    if let replica = world.viewstamped(primary), replica.view == view {
+      for offer in replica.doViewChanges {
+        updateReport(of: offer.replica) {
+          $0.fill(from: .doViewChange(offer.log, lastNormal: offer.lastNormalView))
         }
       }
-      if let choice = own.choice { result.take(.startView(choice.log)) }
+      if let choice = replica.bestDoViewChange { result.fill(from: .startView(choice.log)) }
     }
-    guard let sent = record.crashTolerant.message(.startView, from: primary) else { return }
-    result.take(sent.content.content)
-    (result.status, result.step) = (.sent, sent.step)
-    result.deliveries = deliveries(of: sent, .startView, under: .startViewChange)
-    markUnusedReports(before: sent.step)
+    guard let message = record.crashTolerant.message(.startView, from: primary) else { return }
+    result.fill(from: message.content.content)
+    (result.status, result.step) = (.sent, message.step)
+    result.deliveries = deliveries(of: message, .startView, under: .startViewChange)
+    markUnusedReports(before: message.step)
   }
 
   private mutating func fillElection(_ result: inout Row, by candidate: ReplicaID, in world: World)
   {
-    if let own = world.paxos(candidate), own.promised == view, !own.promises.isEmpty {
-      for promise in own.promises where promise.replica == candidate {
-        report(of: candidate) { $0.take(.promise(promise.accepted)) }
+    if let replica = world.paxos(candidate), replica.promised == view, !replica.promises.isEmpty {
+      for promise in replica.promises where promise.replica == candidate {
+        updateReport(of: candidate) { $0.fill(from: .promise(promise.accepted)) }
       }
       result.hasEntries = true
-      for n in own.promises.flatMap(\.accepted).map(\.sequence) {
-        result.entries[n] = own.report(at: n).map { .proposed($0.batch.digest) }
+      for n in replica.promises.flatMap(\.accepted).map(\.sequence) {
+        result.entries[n] = replica.entryFromPromises(at: n).map { .proposed($0.batch.digest) }
       }
     }
-    guard let elected = record.entered[candidate.index] else { return }
-    (result.status, result.step, result.hasEntries) = (.sent, elected.step, true)
+    guard let election = record.viewEntries[candidate.index] else { return }
+    (result.status, result.step, result.hasEntries) = (.sent, election.step, true)
     result.entries.merge(record.crashTolerant.reproposals.mapValues(Entry.proposed)) { $1 }
-    markUnusedReports(before: elected.step)
+    markUnusedReports(before: election.step)
   }
 
-  private mutating func report(of id: ReplicaID, _ change: (inout Row) -> Void) {
+  private mutating func updateReport(of id: ReplicaID, _ change: (inout Row) -> Void) {
     if let index = reports.firstIndex(where: { $0.sender == id }) { change(&reports[index]) }
   }
 
@@ -81,25 +83,25 @@ extension ViewChangeTable {
     for index in reports.indices where reports[index].hasEntries && reports[index].sender != primary
     {
       let arrival: DeliveryRecord? = reports[index].deliveries[columns[0]]?.record
-      reports[index].isUnused = arrival.map { !$0.counts || $0.step > step } ?? true
+      reports[index].isUnused = arrival.map { !$0.isCounted || $0.step > step } ?? true
     }
   }
 }
 
 extension ViewChangeTable.Row {
   /// Fills the row's entries from a message that carries a log or accepted values.
-  fileprivate mutating func take(_ content: CrashTolerantMessage.Content) {
-    func take(_ log: ViewLog, as entry: (Digest) -> ViewChangeTable.Entry) {
+  fileprivate mutating func fill(from content: CrashTolerantMessage.Content) {
+    func setEntries(from log: ViewLog, as entry: (Digest) -> ViewChangeTable.Entry) {
       entries = [:]
-      for (offset, batch) in log.batches.enumerated().suffix(NewViewDerivation.mostRows) {
+      for (offset, batch) in log.batches.enumerated().suffix(NewViewDerivation.maxRows) {
         entries[log.start + (offset + 1)] = entry(batch.digest)
       }
     }
     switch content {
     case .doViewChange(let log, let view):
-      lastNormal = view
-      take(log) { .reported($0, nil) }
-    case .startView(let log): take(log) { .proposed($0) }
+      lastNormalView = view
+      setEntries(from: log) { .reported($0, nil) }
+    case .startView(let log): setEntries(from: log) { .proposed($0) }
     case .promise(let accepted):
       for entry in accepted {
         entries[entry.sequence] = .reported(entry.batch.digest, entry.ballot)

@@ -7,37 +7,38 @@ extension ViewChangeTable {
     columns = recipients(in: world).map { Column(kind: .viewChange, recipient: $0) }
     derivations = record.derivations(in: world)
     reports = (members + record.viewChanges.map(\.sender)).uniqued().flatMap { id -> [Row] in
-      let sent: [Row] = record.viewChanges.filter { $0.sender == id }.map {
+      let sentRows: [Row] = record.viewChanges.filter { $0.sender == id }.map {
         row(for: $0, in: world)
       }
-      return sent.isEmpty
-        ? [Row(id: .report(id, version: 0), sender: id, status: status(of: id, in: world))] : sent
+      return sentRows.isEmpty
+        ? [Row(id: .report(id, version: 0), sender: id, status: status(of: id, in: world))]
+        : sentRows
     }
     results = derivations.indices.map { result($0, in: world) }
     let hasQuorum: Bool =
       derivations[0].isDecided
-      && derivations[0].members.count >= world.settings(of: view).needs.newView
+      && derivations[0].viewChanges.count >= world.settings(of: view).needs.newView
     completeStages =
       results[0].status == .sent
       ? 3
       : results[0].status == .withheld || hasQuorum
-        ? 2 : record.asked.contains { $0 != nil } ? 1 : 0
+        ? 2 : record.initiations.contains { $0 != nil } ? 1 : 0
   }
 
-  private func row(for sent: TrackedMessage<ViewChange>, in world: World) -> Row {
-    let content: ViewChange = sent.content
+  private func row(for message: TrackedMessage<ViewChange>, in world: World) -> Row {
+    let content: ViewChange = message.content
     let status: Status =
-      switch record.origin(of: sent, in: world) {
+      switch record.origin(of: message, in: world) {
       case .replica(let initiation): Status(initiation.cause)
       case .twin: .sentByTwin
       case .forged: .forged
       case .altered: .altered
       }
     var row: Row = Row(
-      id: .report(sent.sender, version: sent.number), sender: sent.sender, status: status,
+      id: .report(message.sender, version: message.version), sender: message.sender, status: status,
       hasEntries: true,
-      checkpoint: content.low, deliveries: deliveries(of: sent, .viewChange, under: .viewChange),
-      step: sent.step)
+      checkpoint: content.low, deliveries: deliveries(of: message, .viewChange, under: .viewChange),
+      step: message.step)
     for claim in content.claims?.prePrepared ?? [] {
       row.entries[claim.sequence] = .prePrepared(claim.digest)
     }
@@ -47,10 +48,12 @@ extension ViewChangeTable {
     for proof in content.prepared {
       row.entries[proof.sequence] = .reported(proof.digest, proof.view)
     }
-    let isInV: Bool = derivations.contains { $0.members.contains { $0.digest == content.digest } }
+    let isInV: Bool = derivations.contains {
+      $0.viewChanges.contains { $0.digest == content.digest }
+    }
     row.isUnused = !record.newViews.isEmpty && !isInV
     if world.settings.usesMACs, record.newViews.isEmpty, !isInV,
-      row.deliveries[columns[0]]?.record.counts == true
+      row.deliveries[columns[0]]?.record.isCounted == true
     {
       row.deliveries[columns[0]]?.needsAcknowledgement =
         record.acknowledgers(of: content, in: world).count
@@ -62,16 +65,18 @@ extension ViewChangeTable {
   private func result(_ index: Int, in world: World) -> Row {
     let derivation: NewViewDerivation = derivations[index]
     var row: Row = Row(id: .result(index), sender: columns[0].recipient, status: .provisional)
-    if let sent = derivation.newView {
+    if let newView = derivation.newView {
       row = Row(
-        id: .result(index), sender: sent.sender, status: sent.isKeptBack ? .withheld : .sent,
-        deliveries: deliveries(of: sent, .newView, under: .viewChange), step: sent.step)
+        id: .result(index), sender: newView.sender, status: newView.isWithheld ? .withheld : .sent,
+        deliveries: deliveries(of: newView, .newView, under: .viewChange), step: newView.step)
     }
-    row.hasEntries = !derivation.members.isEmpty
+    row.hasEntries = !derivation.viewChanges.isEmpty
     guard row.hasEntries else { return row }
     row.checkpoint =
       derivation.decision.map { $0.checkpoint?.entry.sequence } ?? derivation.selection.minS
-    for line in derivation.rows { row.entries[line.sequence] = derivation.entry(for: line) }
+    for derivedRow in derivation.rows {
+      row.entries[derivedRow.sequence] = derivation.entry(for: derivedRow)
+    }
     return row
   }
 }

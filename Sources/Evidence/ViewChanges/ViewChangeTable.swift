@@ -25,7 +25,7 @@ package struct ViewChangeTable: Sendable {
     case altered
     /// The replica's twin (second instance) sent the message.
     case sentByTwin
-    case notAsked, crashed
+    case notStarted, crashed
     /// The replica entered the view, or moved on to a later one, without sending a VIEW-CHANGE or
     /// its equivalent.
     case entered, movedOn(View)
@@ -75,7 +75,7 @@ package struct ViewChangeTable: Sendable {
     /// The stable checkpoint in PBFT.
     package var checkpoint: SequenceNumber?
     /// The last view in which a VR replica was in normal operation.
-    package var lastNormal: View?
+    package var lastNormalView: View?
     package var entries: [SequenceNumber: Entry] = [:]
     /// Whether the new primary computed its result without this row's message.
     package var isUnused: Bool = false
@@ -104,7 +104,7 @@ package struct ViewChangeTable: Sendable {
   /// In PBFT, how each of the results follows from V.
   package internal(set) var derivations: [NewViewDerivation] = []
   /// The count of view-change votes at each running replica that has not entered the view yet.
-  package private(set) var held: [ReplicaID: VoteCount] = [:]
+  package private(set) var voteCounts: [ReplicaID: VoteCount] = [:]
   /// The number of completed stages out of four: view requested, votes collected, new view
   /// announced, and view entered.
   package internal(set) var completeStages: Int = 0
@@ -118,37 +118,43 @@ package struct ViewChangeTable: Sendable {
   ///
   /// Otherwise the table shows the latest view change or, if there is none, previews the first.
   /// `pastEvents` comes from an `EventArchive` of view changes.
-  package init(of wanted: View?, _ past: ArraySlice<TraceEvent>, in world: World) {
-    let asked: (all: [View], latest: View?) = ViewChangeRecord.views(in: past)
-    views = asked.all.filter { $0 > View(0) }
-    let shown: View? = [wanted, asked.latest, views.last].compactMap(\.self).first(
-      where: views.contains)
-    let view: View = shown ?? (world.summaries.map(\.view).max() ?? View(0)).next
+  package init(of requestedView: View?, _ pastEvents: ArraySlice<TraceEvent>, in world: World) {
+    let recordedViews: (all: [View], latest: View?) = ViewChangeRecord.views(in: pastEvents)
+    views = recordedViews.all.filter { $0 > View(0) }
+    let shownView: View? = [requestedView, recordedViews.latest, views.last].compactMap(\.self)
+      .first(
+        where: views.contains)
+    let view: View = shownView ?? (world.summaries.map(\.view).max() ?? View(0)).next
     let settings: Settings = world.settings(of: view)
-    (record, hasBegun) = (ViewChangeRecord(of: view, past, in: world), shown != nil)
-    primary = settings.protocol.hasBallots && shown == nil ? nil : settings.primary(of: view)
+    (record, hasBegun) = (ViewChangeRecord(of: view, pastEvents, in: world), shownView != nil)
+    primary = settings.protocol.hasBallots && shownView == nil ? nil : settings.primary(of: view)
     members = settings.members.replicas
     if world.supports(.certificates) {
       fillForPBFT(in: world)
     } else {
       fillForCrashTolerant(in: world)
     }
-    sequences = Array(Set(rows.flatMap(\.entries.keys)).sorted().suffix(NewViewDerivation.mostRows))
-    for id in members where hasBegun && !world.isCrashed(id) { held[id] = count(at: id, in: world) }
-    let entered: [ReplicaID] = members.filter { record.entered[$0.index] != nil }
-    let isOver: Bool = hasBegun && world.highestViews.asked > view
-    let isAwaited: Bool = members.contains {
-      !entered.contains($0) && !world.isCrashed($0) && !world.isFaulty($0)
+    sequences = Array(Set(rows.flatMap(\.entries.keys)).sorted().suffix(NewViewDerivation.maxRows))
+    for id in members where hasBegun && !world.isCrashed(id) {
+      voteCounts[id] = voteCount(at: id, in: world)
     }
-    if completeStages == 3, entered.count >= settings.needs.quorum, isOver || !isAwaited {
+    let enteredMembers: [ReplicaID] = members.filter { record.viewEntries[$0.index] != nil }
+    let hasLaterView: Bool = hasBegun && world.highestViews.requested > view
+    let awaitsCorrectMember: Bool = members.contains {
+      !enteredMembers.contains($0) && !world.isCrashed($0) && !world.isFaulty($0)
+    }
+    if completeStages == 3, enteredMembers.count >= settings.needs.quorum,
+      hasLaterView || !awaitsCorrectMember
+    {
       completeStages = 4
     }
-    let gone: [ReplicaID] = members.filter {
-      record.movedOn[$0.index] != nil && !entered.contains($0)
+    let departedMembers: [ReplicaID] = members.filter {
+      record.departures[$0.index] != nil && !enteredMembers.contains($0)
     }
     isAbandoned =
       hasBegun && completeStages < 4
-      && (gone.contains { $0 == primary } || members.count - gone.count < settings.needs.quorum)
+      && (departedMembers.contains { $0 == primary }
+        || members.count - departedMembers.count < settings.needs.quorum)
   }
 
   /// The table with the new primary's proposals removed, for an exercise in which the student
@@ -160,10 +166,10 @@ package struct ViewChangeTable: Sendable {
     return table
   }
 
-  private func count(at id: ReplicaID, in world: World) -> VoteCount? {
-    if let own = world.pbft(id), own.view < view {
+  private func voteCount(at id: ReplicaID, in world: World) -> VoteCount? {
+    if let replica = world.pbft(id), replica.view < view {
       return VoteCount(
-        .viewChange, have: own.viewChanges.count { $0.view == view },
+        .viewChange, have: replica.viewChanges.count { $0.view == view },
         need: world.settings(of: view).needs.quorum)
     }
     return world.summary(of: id).view == view ? world.viewChangeVotes(at: id) : nil
@@ -176,10 +182,10 @@ package struct ViewChangeTable: Sendable {
 
   /// Returns a replica's row status, based on its own actions and not on messages in its name.
   func status(of id: ReplicaID, in world: World) -> Status {
-    if let asked = record.asked[id.index] { return Status(asked.cause) }
-    if record.entered[id.index] != nil { return .entered }
+    if let initiation = record.initiations[id.index] { return Status(initiation.cause) }
+    if record.viewEntries[id.index] != nil { return .entered }
     if world.isCrashed(id) { return .crashed }
-    return record.movedOn[id.index].map { .movedOn($0.view) } ?? .notAsked
+    return record.departures[id.index].map { .movedOn($0.view) } ?? .notStarted
   }
 
   /// Returns a message's delivery status for each column whose kind is `heading`.

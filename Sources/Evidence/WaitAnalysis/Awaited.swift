@@ -28,7 +28,7 @@ package enum Awaited: Hashable, Sendable {
 
   /// The progress of a wait; `pending` carries a count, such as the votes received so far.
   enum Status: Equatable {
-    case open(Int)
+    case pending(Int)
     case done
     /// The replica has left the view that the wait belongs to.
     case abandoned
@@ -54,45 +54,47 @@ package enum Awaited: Hashable, Sendable {
       if world.lastExecuted(of: id) >= n { return .done }
       return world.isActive(id, in: view) ? world.votes(kind, n, at: id) : .abandoned
     case .decisions(let n, let id):
-      let held: [Decided] = world.pbft(id)?.decisions.filter { $0.sequence == n } ?? []
-      let most: Int = held.map { one in held.count { $0.digest == one.digest } }.max() ?? 0
-      return world.lastExecuted(of: id) >= n ? .done : .open(most)
+      let decisions: [Decided] = world.pbft(id)?.decisions.filter { $0.sequence == n } ?? []
+      let matchingCount: Int =
+        decisions.map { decision in decisions.count { $0.digest == decision.digest } }.max() ?? 0
+      return world.lastExecuted(of: id) >= n ? .done : .pending(matchingCount)
     case .milestone(let milestone, let n, let id):
       return world.lastExecuted(of: id) >= n || world.hasReached(milestone, n, at: id)
-        ? .done : .open(0)
+        ? .done : .pending(0)
     case .proposal(let n, let view, let id):
       guard world.isActive(id, in: view) else { return .abandoned }
       let isProposed: Bool =
         world.pbft(id).map { $0.log[n]?.prePrepare != nil } ?? (world.logRow(at: n, of: id) != nil)
-      return isProposed || world.lastExecuted(of: id) >= n ? .done : .open(0)
+      return isProposed || world.lastExecuted(of: id) >= n ? .done : .pending(0)
     case .request(let name, let view, let id):
       guard world.isActive(id, in: view) else { return .abandoned }
-      return world.hasReceived(name, at: id, by: event) ? .done : .open(0)
+      return world.hasReceived(name, at: id, by: event) ? .done : .pending(0)
     case .replies(let name), .result(let name):
       let client: Client = world.clients[name.client.index]
       guard client.outstanding?.timestamp == name.timestamp else { return .done }
-      let groups: [Int] = client.replies.map {
+      let groupSizes: [Int] = client.replies.map {
         client.group(of: $0, among: client.replies).replies.count
       }
-      return .open(self == .result(name) ? 0 : groups.max() ?? 0)
-    case .timeout: return world.hasTimedOut(by: event) ? .done : .open(0)
+      return .pending(self == .result(name) ? 0 : groupSizes.max() ?? 0)
+    case .timeout: return world.hasTimedOut(by: event) ? .done : .pending(0)
     case .primaryOrTimeout(let primary, let view):
-      return world.hasTimedOut(by: event) ? .done : .open(world.following(primary, in: view))
+      return world.hasTimedOut(by: event)
+        ? .done : .pending(world.backupProgress(under: primary, in: view))
     case .viewChanges(let view, let id, let need):
       let have: Int = world.viewChanges(for: view, at: id)
       return have >= need ? .done : world.status(entering: view, at: id, have: have)
     case .acknowledgements(let view, let subject, let id):
-      let held: [ViewChangeAck] = world.pbft(id)?.acknowledgements ?? []
-      let have: Int = held.count { $0.view == view && $0.subject == subject ?? $0.subject }
+      let acks: [ViewChangeAck] = world.pbft(id)?.acknowledgements ?? []
+      let have: Int = acks.count { $0.view == view && $0.subject == subject ?? $0.subject }
       return world.status(entering: view, at: id, have: have)
     case .newView(let view, let id):
-      let held: Int = world.pbft(id)?.unconfirmedNewViews.count { $0.view == view } ?? 0
-      return world.status(entering: view, at: id, have: held)
+      let bufferedCount: Int = world.pbft(id)?.unconfirmedNewViews.count { $0.view == view } ?? 0
+      return world.status(entering: view, at: id, have: bufferedCount)
     case .replicasInView(let view, let need):
       let have: Int = world.members.replicas.count {
         !world.isCrashed($0) && world.isActive($0, in: view)
       }
-      return have >= need ? .done : .open(have)
+      return have >= need ? .done : .pending(have)
     }
   }
 }
@@ -104,47 +106,48 @@ extension World {
 
   fileprivate func status(entering view: View, at id: ReplicaID, have: Int) -> Awaited.Status {
     if isActive(id, in: view) { return .done }
-    return viewStatus(of: id)?.view ?? view > view ? .abandoned : .open(have)
+    return viewStatus(of: id)?.view ?? view > view ? .abandoned : .pending(have)
   }
 
   fileprivate func votes(_ kind: Message.Kind, _ n: SequenceNumber, at id: ReplicaID)
     -> Awaited.Status
   {
-    guard let own = pbft(id) else {
+    guard let replica = pbft(id) else {
       // A Multi-Paxos leader that steps down keeps its ballot, but stops counting.
       guard leads(id) else { return .abandoned }
-      let open: NodeSummary.Cell? = logRow(at: n, of: id)?.cells.first { $0 != .reached }
-      return if case .tally(let have, _)? = open { .open(have) } else { .done }
+      let nextPhase: NodeSummary.Cell? = logRow(at: n, of: id)?.cells.first { $0 != .reached }
+      return if case .tally(let have, _)? = nextPhase { .pending(have) } else { .done }
     }
-    guard own.phase(of: n) < (kind == .prepare ? .prepared : .committed) else { return .done }
-    let slot: Slot? = own.log[n]
-    return .open(
-      (kind == .prepare ? slot?.matchingPrepares(in: own.settings) : slot?.matchingCommits()) ?? 0)
+    guard replica.phase(of: n) < (kind == .prepare ? .prepared : .committed) else { return .done }
+    let slot: Slot? = replica.log[n]
+    return .pending(
+      (kind == .prepare ? slot?.matchingPrepares(in: replica.settings) : slot?.matchingCommits())
+        ?? 0)
   }
 
   fileprivate func checkpointVotes(_ n: SequenceNumber, at id: ReplicaID) -> Awaited.Status {
-    guard let own = pbft(id), own.low < n else { return .done }
-    let digest: Digest? = own.ownCheckpoints.first { $0.sequence == n }?.digest
-    return .open(own.checkpoints.count { $0.sequence == n && $0.digest == digest })
+    guard let replica = pbft(id), replica.low < n else { return .done }
+    let digest: Digest? = replica.ownCheckpoints.first { $0.sequence == n }?.digest
+    return .pending(replica.checkpoints.count { $0.sequence == n && $0.digest == digest })
   }
 
   fileprivate func viewChanges(for view: View, at id: ReplicaID) -> Int {
-    guard let own = pbft(id) else {
+    guard let replica = pbft(id) else {
       guard viewStatus(of: id)?.view == view else { return 0 }
-      return viewstamped(id)?.offers.count ?? paxos(id)?.promises.count ?? 0
+      return viewstamped(id)?.doViewChanges.count ?? paxos(id)?.promises.count ?? 0
     }
     // The primary needs VIEW-CHANGEs for exactly this view; a backup also counts those for higher
     // views (§4.5.2).
     let isPrimary: Bool = id == settings(of: view).primary(of: view)
-    return own.viewChanges.count { isPrimary ? $0.view == view : $0.view >= view }
+    return replica.viewChanges.count { isPrimary ? $0.view == view : $0.view >= view }
   }
 
   fileprivate func hasReceived(_ name: RequestName, at id: ReplicaID, by event: PendingEvent?)
     -> Bool
   {
-    if let own = pbft(id) {
-      return own.waiting.contains { RequestName($0.request) == name }
-        || own.state.replies[name.client]?.hasExecuted(name.timestamp) == true
+    if let replica = pbft(id) {
+      return replica.waiting.contains { RequestName($0.request) == name }
+        || replica.state.replies[name.client]?.hasExecuted(name.timestamp) == true
     }
     guard case .delivery(let copy)? = event, case .request(let request) = copy.message else {
       return false
@@ -161,10 +164,10 @@ extension World {
 
   /// Returns a measure of a primary's progress: the backups active in its view, plus the proposals
   /// that they have accepted or executed.
-  fileprivate func following(_ primary: ReplicaID, in view: View) -> Int {
+  fileprivate func backupProgress(under primary: ReplicaID, in view: View) -> Int {
     members.replicas.filter { $0 != primary && isActive($0, in: view) }.compactMap(pbft).reduce(0) {
-      sum, own in
-      sum + 1 + own.low.number + own.log.slots.count { $0.prePrepare != nil }
+      sum, replica in
+      sum + 1 + replica.low.number + replica.log.slots.count { $0.prePrepare != nil }
     }
   }
 }

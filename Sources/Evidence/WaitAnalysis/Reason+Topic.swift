@@ -152,12 +152,12 @@ extension Reason.Fact {
     case .hasLeft: .hasLeft
     case .primary(_, _, .recovering): .primaryRecovers
     case .primary(_, _, .steppedDown): .primarySteppedDown
-    case .message(_, _, _, let trace): trace.topic
+    case .message(_, _, _, let problem): problem.topic
     case .down: .down
     case .recovering: .recovering
     case .misbehaves: .misbehaves
     case .timer: .timer
-    case .noTimer(_, _, let idleness): idleness.topic
+    case .noTimer(_, _, let idleReason): idleReason.topic
     case .nothingRequested: .nothingRequested
     case .ruleOff: .ruleOff
     case .apart: .apart

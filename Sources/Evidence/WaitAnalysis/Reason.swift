@@ -21,18 +21,20 @@ public struct Reason: Hashable, Sendable {
   /// Commands that heal links come first, led by one that heals all links if several are faulty.
   /// The other remedies follow in the order of the causes.
   public var remedies: [Command] {
-    var links: [Command] = []
-    var others: [Command] = []
+    var healCommands: [Command] = []
+    var otherCommands: [Command] = []
     visit { reason in
       guard let remedy = reason.remedy else { return }
       if case .heal = remedy {
-        if !links.contains(remedy) { links.append(remedy) }
-      } else if !others.contains(remedy) {
-        others.append(remedy)
+        if !healCommands.contains(remedy) { healCommands.append(remedy) }
+      } else if !otherCommands.contains(remedy) {
+        otherCommands.append(remedy)
       }
     }
-    if links.count > 1 { links = [.heal(nil)] + links.filter { $0 != .heal(nil) } }
-    return links + others
+    if healCommands.count > 1 {
+      healCommands = [.heal(nil)] + healCommands.filter { $0 != .heal(nil) }
+    }
+    return healCommands + otherCommands
   }
 
   private func visit(_ body: (Reason) -> Void) {
@@ -208,11 +210,11 @@ extension World {
   public func progress() -> [WaitingRequest] {
     clients.compactMap { client in
       guard let request = client.outstanding else { return nil }
-      var explainer = WaitAnalyser(self)
+      var analyser = WaitAnalyser(self)
       return WaitingRequest(
         request: request,
         reason: supports(.certificates)
-          ? explainer.whyWaits(request, client) : explainer.whyUnanswered(request))
+          ? analyser.whyWaits(request, client) : analyser.whyUnanswered(request))
     }
   }
 
@@ -224,11 +226,11 @@ extension World {
     _ milestone: Milestone, _ n: SequenceNumber, at replica: ReplicaID
   ) -> Reason? {
     guard n > .zero, replica.index < machines.count else { return nil }
-    var explainer = WaitAnalyser(self)
-    if !supports(.certificates) { return explainer.whyBehind(milestone, n, replica) }
-    guard let reason = explainer.whyNot(milestone, n, replica) else { return nil }
-    let blamed = milestone == .prePrepared ? nil : explainer.blamingLinks(reason)
-    return explainer.completed(blamed ?? reason)
+    var analyser = WaitAnalyser(self)
+    if !supports(.certificates) { return analyser.whyBehind(milestone, n, replica) }
+    guard let reason = analyser.whyNot(milestone, n, replica) else { return nil }
+    let partitionReason = milestone == .prePrepared ? nil : analyser.attributedToPartition(reason)
+    return analyser.withFallbackRemedy(partitionReason ?? reason)
   }
 }
 
@@ -237,7 +239,7 @@ extension Reason.Fact {
   package var due: Instant? {
     switch self {
     case .timer(_, _, let due): due
-    case .message(_, _, _, .copy(let fate, _)): fate.arrives
+    case .message(_, _, _, .copy(let status, _)): status.arrivalTime
     default: nil
     }
   }

@@ -23,22 +23,23 @@ package struct TwinProgress: Hashable, Sendable {
 extension World {
   /// The twins that are further along with a request than their originals.
   package func twinProgress(with request: Request) -> [TwinProgress] {
-    pbftReplicas.compactMap { first in
-      guard let second = twin(of: first.id) else { return nil }
-      let progress = progress(of: request, at: second)
-      guard progress > self.progress(of: request, at: first) else { return nil }
-      return TwinProgress(replica: first.id, progress: progress, isPrimary: second.isPrimary)
+    pbftReplicas.compactMap { original in
+      guard let twinReplica = twin(of: original.id) else { return nil }
+      let progress = progress(of: request, at: twinReplica)
+      guard progress > self.progress(of: request, at: original) else { return nil }
+      return TwinProgress(
+        replica: original.id, progress: progress, isPrimary: twinReplica.isPrimary)
     }
   }
 
-  private func progress(of request: Request, at own: Replica) -> TwinProgress.Progress {
-    if own.state.replies[request.client]?.timestamp ?? Timestamp(0) >= request.timestamp {
+  private func progress(of request: Request, at replica: Replica) -> TwinProgress.Progress {
+    if replica.state.replies[request.client]?.timestamp ?? Timestamp(0) >= request.timestamp {
       return .executed
     }
-    let slot = own.log.slots.last {
+    let slot = replica.log.slots.last {
       $0.prePrepare != nil && $0.batch?.requests.contains(request) == true
     }
-    if let slot { return .reached(slot.phase(in: own.settings), slot.sequence) }
-    return own.waiting.contains { $0.request == request } ? .received : .none
+    if let slot { return .reached(slot.phase(in: replica.settings), slot.sequence) }
+    return replica.waiting.contains { $0.request == request } ? .received : .none
   }
 }

@@ -8,46 +8,51 @@ extension WaitAnalyser {
   mutating func whyNoNewView(_ obstacle: NewViewObstacle, at primary: Replica) -> Reason {
     let fact: Reason.Fact = .newViewWaits(primary.id, primary.view, obstacle)
     if case .missingBody(let n, _) = obstacle {
-      return Reason(fact, [whereIsBatch(n, for: primary)])
+      return Reason(fact, [whyBatchMissing(n, for: primary)])
     }
     // For every other obstacle, the primary is waiting for another acknowledged VIEW-CHANGE.
     let usable: [ViewChange] = primary.acknowledgedViewChanges
     var causes: [Reason] = []
-    for held in primary.viewChanges where held.view == primary.view && !usable.contains(held) {
+    for viewChange in primary.viewChanges
+    where viewChange.view == primary.view && !usable.contains(viewChange) {
       let fact: Reason.Fact = .acknowledgements(
-        of: held.replica, at: primary.id, have: primary.acknowledgers(of: held).count,
+        of: viewChange.replica, at: primary.id, have: primary.acknowledgers(of: viewChange).count,
         need: primary.acknowledgementsNeeded)
-      causes.append(Reason(fact, whyNotAcknowledged(held, at: primary)))
+      causes.append(Reason(fact, whyNotAcknowledged(viewChange, at: primary)))
     }
     causes += whyNoViewChanges(primary.view, at: primary)
-    return Reason(fact, causes.isEmpty ? [suspicion(of: primary.id)] : causes)
+    return Reason(fact, causes.isEmpty ? [viewChangeTimerReason(of: primary.id)] : causes)
   }
 
   /// Explains each VIEW-CHANGE-ACK that the new primary is missing for `viewChange`.
   private mutating func whyNotAcknowledged(_ viewChange: ViewChange, at primary: Replica)
     -> [Reason]
   {
-    let author: Replica = replica(viewChange.replica)
+    let author: Replica = pbftReplica(viewChange.replica)
     let excluded: [ReplicaID] = primary.acknowledgers(of: viewChange) + [author.id, primary.id]
     var causes: [Reason] = []
-    for other in members where !excluded.contains(other.id) {
-      let received: [ViewChange] = other.verifiedViewChanges.filter { $0.replica == author.id }
-      let held: ViewChange? = received.first { $0.view == viewChange.view } ?? received.last
+    for backup in members where !excluded.contains(backup.id) {
+      let received: [ViewChange] = backup.verifiedViewChanges.filter { $0.replica == author.id }
+      let loggedViewChange: ViewChange? =
+        received.first { $0.view == viewChange.view } ?? received.last
       causes.append(
-        missing(
-          .viewChangeAck, from: .replica(other.id), to: .replica(primary.id),
-          isSent: held?.digest == viewChange.digest, where: { Self.acknowledges($0, viewChange) },
+        whyMissing(
+          .viewChangeAck, from: .replica(backup.id), to: .replica(primary.id),
+          isSent: loggedViewChange?.digest == viewChange.digest,
+          where: { Self.acknowledges($0, viewChange) },
           unsent: { analyser in
-            guard other.view <= viewChange.view, held?.view ?? View(-1) <= viewChange.view else {
-              let ahead: Replica = other.view > viewChange.view ? other : author
+            guard backup.view <= viewChange.view,
+              loggedViewChange?.view ?? View(-1) <= viewChange.view
+            else {
+              let replicaAhead: Replica = backup.view > viewChange.view ? backup : author
               return Reason(
-                .elsewhere(ahead.id, ahead.view, isActive: ahead.isActive),
-                [analyser.suspicion(of: primary.id)])
+                .elsewhere(replicaAhead.id, replicaAhead.view, isActive: replicaAhead.isActive),
+                [analyser.viewChangeTimerReason(of: primary.id)])
             }
-            return analyser.missing(
-              .viewChange, from: .replica(author.id), to: .replica(other.id), isSent: true,
+            return analyser.whyMissing(
+              .viewChange, from: .replica(author.id), to: .replica(backup.id), isSent: true,
               .viewChange(viewChange), where: { $0.view == viewChange.view },
-              unsent: { $0.down(author.id) })
+              unsent: { $0.crashReason(author.id) })
           }))
     }
     return causes.uniqued()
@@ -58,25 +63,26 @@ extension WaitAnalyser {
   }
 
   /// Explains why a backup cannot yet accept its buffered NEW-VIEW for `view`; nil if it has none.
-  func whyUnconfirmed(_ view: View, at own: Replica) -> Reason? {
-    guard let named = own.unconfirmedViewChanges(for: view).first else { return nil }
-    let to: Principal = .replica(own.id)
-    let primary: ReplicaID = own.settings.primary(of: view)
-    let coming: [Envelope] = inFlight.filter {
-      $0.to == to && Self.acknowledges($0.message, named)
+  func whyUnconfirmed(_ view: View, at replica: Replica) -> Reason? {
+    guard let unverified = replica.unconfirmedViewChanges(for: view).first else { return nil }
+    let to: Principal = .replica(replica.id)
+    let primary: ReplicaID = replica.settings.primary(of: view)
+    let acksInFlight: [Envelope] = inFlight.filter {
+      $0.to == to && Self.acknowledges($0.message, unverified)
     }
     var causes: [Reason] =
-      misbehaving(named.replica, in: .viewChange) + misbehaving(primary, in: .newView)
+      byzantineCauses(unverified.replica, in: .viewChange) + byzantineCauses(primary, in: .newView)
     causes +=
-      coming.isEmpty
-      ? running.filter { $0.id != own.id && $0.id != primary }.map {
-        fault(.viewChangeAck, .replica($0.id), to) ?? repair(to, .replica($0.id))
+      acksInFlight.isEmpty
+      ? running.filter { $0.id != replica.id && $0.id != primary }.map {
+        linkFault(.viewChangeAck, .replica($0.id), to) ?? whyNotResent(to, .replica($0.id))
       }
-      : coming.map(travelling)
-    if let timer = timer(to, .viewChange), coming.isEmpty { causes.append(timer) }
+      : acksInFlight.map(inFlightReason)
+    if let timer = timer(to, .viewChange), acksInFlight.isEmpty { causes.append(timer) }
     return Reason(
       .unconfirmed(
-        own.id, view, author: named.replica, have: own.acknowledgers(of: named).count,
-        need: own.settings.needs.weak - 1), causes.uniqued())
+        replica.id, view, author: unverified.replica,
+        have: replica.acknowledgers(of: unverified).count,
+        need: replica.settings.needs.weakQuorum - 1), causes.uniqued())
   }
 }

@@ -7,28 +7,33 @@ extension WaitAnalyser {
   /// Explains why a client has received no reply to `request`.
   mutating func whyUnanswered(_ request: Request) -> Reason {
     let client = Principal.client(request.client)
-    let tooFew: Reason.Fact = .replies(request.client, have: 0, need: 1)
+    let missingReplyFact: Reason.Fact = .replies(request.client, have: 0, need: 1)
     // One reply is enough, whatever has happened to its sender since.
-    if let reply = replyInFlight(to: request) { return Reason(tooFew, [travelling(reply)]) }
+    if let reply = replyInFlight(to: request) {
+      return Reason(missingReplyFact, [inFlightReason(reply)])
+    }
     guard let leader else { return whyNoLeader(for: [request]) }
-    let own: ReplicaSummary = world.summary(of: leader)
-    if own.state.replies[request.client]?.hasExecuted(request.timestamp) == true {
+    let leaderSummary: ReplicaSummary = world.summary(of: leader)
+    if leaderSummary.state.replies[request.client]?.hasExecuted(request.timestamp) == true {
       return Reason(
-        tooFew,
+        missingReplyFact,
         [
-          missing(.reply, from: .replica(leader), to: client, isSent: true, where: { _ in false }) {
-            $0.down(leader)
+          whyMissing(
+            .reply, from: .replica(leader), to: client, isSent: true, where: { _ in false }
+          ) {
+            $0.crashReason(leader)
           }
         ])
     }
     let digest: Digest = Batch([request]).digest
-    let open: NodeSummary? = world.nodeSummary(
-      of: leader, last: max(0, own.lastUsed.number - own.lastExecuted.number))
-    guard let n = open?.numbers.last(where: { $0.digest == digest })?.sequence else {
-      return completed(
+    let unexecutedLog: NodeSummary? = world.nodeSummary(
+      of: leader,
+      last: max(0, leaderSummary.lastLoggedSequence.number - leaderSummary.lastExecuted.number))
+    guard let n = unexecutedLog?.numbers.last(where: { $0.digest == digest })?.sequence else {
+      return withFallbackRemedy(
         Reason(
           .requestMissing(RequestName(request), leader, view(of: leader)),
-          arrival(of: request, at: leader)))
+          whyNotReceived(request, at: leader)))
     }
     return whyUndecided(n, leader)
   }
@@ -37,7 +42,7 @@ extension WaitAnalyser {
   /// nil if it has.
   mutating func whyBehind(_ milestone: Milestone, _ n: SequenceNumber, _ id: ReplicaID) -> Reason? {
     guard !world.hasReached(milestone, n, at: id) else { return nil }
-    if world.isCrashed(id) { return down(id) }
+    if world.isCrashed(id) { return crashReason(id) }
     guard let leader else { return whyNoLeader(for: world.clients.compactMap(\.outstanding)) }
     if let reason = whyRecovering(id) { return reason }
     if n > world.lastExecuted(of: leader) { return whyUndecided(n, leader) }
@@ -48,78 +53,82 @@ extension WaitAnalyser {
   private func whyUninformed(_ id: ReplicaID, of n: SequenceNumber, by leader: ReplicaID) -> Reason
   {
     let (from, to): (Principal, Principal) = (.replica(leader), .replica(id))
-    let (question, answer): (Message.Kind, Message.Kind) =
+    let (fetchKind, responseKind): (Message.Kind, Message.Kind) =
       world.protocol?.stateTransferKinds ?? (.catchUp, .learn)
-    let coming: Envelope? = inFlight.first {
+    let envelope: Envelope? = inFlight.first {
       ($0.to == to
-        && ($0.message.kind == answer || ($0.from == from && $0.message.sequence ?? .zero >= n)))
-        || ($0.from == to && $0.to == from && $0.message.kind == question)
+        && ($0.message.kind == responseKind
+          || ($0.from == from && $0.message.sequence ?? .zero >= n)))
+        || ($0.from == to && $0.to == from && $0.message.kind == fetchKind)
     }
-    if let coming { return travelling(coming) }
-    if let order = world.misbehaviour(of: leader)?.order {
-      return Reason(.misbehaves(leader, order), remedy: .honest(leader))
+    if let envelope { return inFlightReason(envelope) }
+    if let faultBehaviour = world.firstActiveFault(of: leader)?.behaviour {
+      return Reason(.misbehaves(leader, faultBehaviour), remedy: .honest(leader))
     }
     // A follower that lacks the entry fetches it once it receives the COMMIT.
-    let fetching: Reason? =
+    let fetchFault: Reason? =
       world.logRow(at: n, of: id) == nil
-      ? fault(question, to, from) ?? fault(answer, from, to) : nil
-    return fault(.commit, from, to) ?? fetching ?? timer(from, .idle) ?? timer(to, .resend)
+      ? linkFault(fetchKind, to, from) ?? linkFault(responseKind, from, to) : nil
+    return linkFault(.commit, from, to) ?? fetchFault ?? timer(from, .idle) ?? timer(to, .resend)
       ?? timer(from, .resend)
       ?? Reason(.noTimer(from, .idle, .unaware), remedy: .fire(from, .idle))
   }
 
   /// Explains why the leader has not executed sequence number `n`.
   private mutating func whyUndecided(_ n: SequenceNumber, _ leader: ReplicaID) -> Reason {
-    guard let number = world.logRow(at: n, of: leader),
+    guard let logRow = world.logRow(at: n, of: leader),
       let proposal = kind(.propose), let vote = kind(.vote)
     else {
       let requests = world.clients.compactMap(\.outstanding)
-      return completed(
+      return withFallbackRemedy(
         Reason(
           .notProposed(leader, view(of: leader), n),
           requests.isEmpty
-            ? [whyNothingRequested] : requests.flatMap { arrival(of: $0, at: leader) }))
+            ? [whyNothingRequested] : requests.flatMap { whyNotReceived($0, at: leader) }))
     }
-    guard case .tally(let have, let need)? = number.cells.first(where: { $0 != .reached }) else {
+    guard case .tally(let have, let need)? = logRow.cells.first(where: { $0 != .reached }) else {
       let lower = SequenceNumber(world.lastExecuted(of: leader).number + 1)
       return lower < n
         ? Reason(.waitsForLower(leader, n, lower: lower), [whyUndecided(lower, leader)])
-        : completed(Reason(.notYet(leader, .executed, n)))
+        : withFallbackRemedy(Reason(.notYet(leader, .executed, n)))
     }
-    let causes = world.cluster.replicas.filter { $0 != leader }.compactMap { other -> Reason? in
-      let (from, to) = (Principal.replica(leader), Principal.replica(other))
-      if world.isCrashed(other) { return down(other) }
-      if let reason = whyRecovering(other) { return reason }
-      if let stand = world.viewStatus(of: other),
-        stand != ViewStatus(view(of: leader), isActive: true),
-        let elect = kind(.elect)
+    let causes = world.cluster.replicas.filter { $0 != leader }.compactMap { follower -> Reason? in
+      let (from, to) = (Principal.replica(leader), Principal.replica(follower))
+      if world.isCrashed(follower) { return crashReason(follower) }
+      if let reason = whyRecovering(follower) { return reason }
+      if let viewStatus = world.viewStatus(of: follower),
+        viewStatus != ViewStatus(view(of: leader), isActive: true),
+        let electionKind = kind(.elect)
       {
         // The follower is not active in the leader's view, so it accepts no proposal; a link fault
         // may be the cause.
-        let faults = [fault(elect, to, from), fault(proposal, from, to)].compactMap(\.self)
+        let faults = [linkFault(electionKind, to, from), linkFault(proposal, from, to)].compactMap(
+          \.self)
         return Reason(
-          .elsewhere(other, stand.view, isActive: stand.isActive),
+          .elsewhere(follower, viewStatus.view, isActive: viewStatus.isActive),
           faults + (timer(to, .resend).map { [$0] } ?? []))
       }
-      if world.logRow(at: n, of: other)?.digest == number.digest {
+      if world.logRow(at: n, of: follower)?.digest == logRow.digest {
         // If the vote is neither in flight nor blocked by a link fault, it has been counted.
         return inFlight.first {
           $0.from == to && $0.to == from && $0.message.kind == vote
             && $0.message.sequence ?? .zero >= n
         }
-        .map(travelling) ?? fault(vote, to, from)
+        .map(inFlightReason) ?? linkFault(vote, to, from)
       }
-      return missing(proposal, from: from, to: to, isSent: false, where: { $0.sequence == n }) {
-        $0.fault(proposal, from, to) ?? $0.repair(from, to)
+      return whyMissing(proposal, from: from, to: to, isSent: false, where: { $0.sequence == n }) {
+        $0.linkFault(proposal, from, to) ?? $0.whyNotResent(from, to)
       }
     }
-    return completed(Reason(.votes(vote, n, at: leader, have: have, need: need), causes))
+    return withFallbackRemedy(Reason(.votes(vote, n, at: leader, have: have, need: need), causes))
   }
 
   /// Returns the first message kind that has `role` in the cluster's protocol.
   func kind(_ role: Message.Kind.Role) -> Message.Kind? {
-    let known = world.settings.protocol
-    return Message.Kind.all(in: known).first { $0.role(in: known) == role }
+    let replicationProtocol = world.settings.protocol
+    return Message.Kind.all(in: replicationProtocol).first {
+      $0.role(in: replicationProtocol) == role
+    }
   }
 
   /// The leader with the highest view; the leader of an older view may not have stepped down yet.

@@ -7,14 +7,14 @@ extension WaitAnalyser {
   func behaviour(of id: ReplicaID, affecting kinds: Message.Kind..., to receiver: Principal? = nil)
     -> ActiveFault.Behaviour?
   {
-    world.activeFaults(of: id).map(\.order).first { behaviour in
+    world.activeFaults(of: id).map(\.behaviour).first { behaviour in
       kinds.contains { behaviour.canAffect($0, to: receiver) }
     }
   }
 
   /// Returns a reason for the replica's first fault that can affect messages of `kind`; empty if
   /// there is none.
-  func misbehaving(_ id: ReplicaID, in kind: Message.Kind, to receiver: Principal? = nil)
+  func byzantineCauses(_ id: ReplicaID, in kind: Message.Kind, to receiver: Principal? = nil)
     -> [Reason]
   {
     behaviour(of: id, affecting: kind, to: receiver).map {

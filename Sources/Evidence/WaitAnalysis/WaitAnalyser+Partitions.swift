@@ -6,27 +6,29 @@ internal import Simulation
 extension WaitAnalyser {
   /// Whether link faults prevent any new commit under every possible primary, although a quorum is
   /// running.
-  private var isSplit: Bool {
+  private var isPartitioned: Bool {
     let needs = world.settings.needs
-    let all = running.map(\.id)
-    guard world.links.areFaulty, all.count >= needs.quorum else { return false }
+    let runningIDs = running.map(\.id)
+    guard world.links.areFaulty, runningIDs.count >= needs.quorum else { return false }
     /// Returns a bit mask of the running replicas whose messages of `kind` reach `receiver`,
     /// including itself.
-    func heard(by own: ReplicaID, _ kind: Message.Kind) -> UInt16 {
-      all.reduce(0) {
-        $1 == own || isOpen(.replica($1), .replica(own), kind) ? $0 | bit($1) : $0
+    func senderMask(reaching receiver: ReplicaID, _ kind: Message.Kind) -> UInt16 {
+      runningIDs.reduce(0) {
+        $1 == receiver || isOpen(.replica($1), .replica(receiver), kind) ? $0 | bit($1) : $0
       }
     }
-    return !all.contains { primary in
-      let proposed = all.filter { heard(by: $0, .prePrepare) & bit(primary) != 0 }
+    return !runningIDs.contains { primary in
+      let prePreparedReplicas = runningIDs.filter {
+        senderMask(reaching: $0, .prePrepare) & bit(primary) != 0
+      }
       // A replica prepares with the PRE-PREPARE and 2f PREPAREs from backups (§4.2).
-      let backups = mask(proposed) & ~bit(primary)
+      let backups = mask(prePreparedReplicas) & ~bit(primary)
       let prepared = mask(
-        proposed.filter {
-          (heard(by: $0, .prepare) & backups).nonzeroBitCount >= needs.prepares
+        prePreparedReplicas.filter {
+          (senderMask(reaching: $0, .prepare) & backups).nonzeroBitCount >= needs.prepares
         })
-      return all.contains {
-        (heard(by: $0, .commit) & prepared).nonzeroBitCount >= needs.quorum
+      return runningIDs.contains {
+        (senderMask(reaching: $0, .commit) & prepared).nonzeroBitCount >= needs.quorum
       }
     }
   }
@@ -42,19 +44,20 @@ extension WaitAnalyser {
   }
 
   /// Whether a client's retransmitted request can reach any member.
-  func isHeard(_ client: Principal) -> Bool {
+  func canReachAnyMember(_ client: Principal) -> Bool {
     world.members.replicas.contains { isOpen(client, .replica($0), .request) }
   }
 
   /// Returns `reason` with the partition as its first cause and without timers, which cannot help.
   ///
   /// The result is nil if a partition is not what blocks progress.
-  func blamingLinks(_ reason: Reason) -> Reason? {
+  func attributedToPartition(_ reason: Reason) -> Reason? {
     if case .down = reason.fact { return nil }
-    guard !isComing(reason), isSplit else { return nil }
-    let rest = Self.withoutTimers(reason)
+    guard !hasMessageInFlight(reason), isPartitioned else { return nil }
+    let reasonWithoutTimers = Self.withoutTimers(reason)
     return Reason(
-      rest.fact, remedy: rest.remedy, [Reason(.split, remedy: .heal(nil))] + rest.causes)
+      reasonWithoutTimers.fact, remedy: reasonWithoutTimers.remedy,
+      [Reason(.split, remedy: .heal(nil))] + reasonWithoutTimers.causes)
   }
 
   private static func withoutTimers(_ reason: Reason) -> Reason {

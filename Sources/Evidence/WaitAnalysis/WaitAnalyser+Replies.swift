@@ -9,67 +9,74 @@ extension WaitAnalyser {
     members.filter { !world.isFaulty($0.id) && hasExecutedTentatively(request, $0) }
   }
 
-  private func hasExecutedTentatively(_ request: Request, _ own: Replica) -> Bool {
-    own.tentative?.outcomes.contains { $0.request.digest == request.digest && $0.result != nil }
+  private func hasExecutedTentatively(_ request: Request, _ replica: Replica) -> Bool {
+    replica.tentative?.outcomes.contains { $0.request.digest == request.digest && $0.result != nil }
       == true
   }
 
-  private func hasExecuted(_ request: Request, _ own: Replica) -> Bool {
-    own.state.replies[request.client]?.hasExecuted(request.timestamp) == true
-      || hasExecutedTentatively(request, own)
+  private func hasExecuted(_ request: Request, _ replica: Replica) -> Bool {
+    replica.state.replies[request.client]?.hasExecuted(request.timestamp) == true
+      || hasExecutedTentatively(request, replica)
   }
 
   /// Explains why a client has no result for an ordered request; `finalExecutors` are the correct
   /// replicas whose execution is final.
-  mutating func whyNoResult(_ request: Request, _ client: Client, done: [ReplicaID]) -> Reason {
+  mutating func whyNoResult(_ request: Request, _ client: Client, finalExecutors: [ReplicaID])
+    -> Reason
+  {
     let best: Client.ReplyGroup? = bestGroup(of: client)
     if let best, best.isEnough { return whyNoFullResult(request, client) }
     let tentative: [Replica] = tentativeExecutors(of: request)
-    let coming: Envelope? = replyInFlight(to: request) {
+    let pendingReply: Envelope? = replyInFlight(to: request) {
       $0.kind != .read && !world.isFaulty($0.replica)
     }
-    let mixed: [Reason] = mixedViews(at: client)
+    let mixedViewCauses: [Reason] = mixedViews(at: client)
     // Unless the request is ordered, the replies so far cannot become a quorum.
-    let isOrdered: Bool = !done.isEmpty || tentative.contains { $0.view == workingView }
-    guard isOrdered || coming != nil || !mixed.isEmpty else { return whyNotOrdered(request) }
-    let group: Client.ReplyGroup? = best ?? coming.flatMap { expectedGroup(of: $0, at: client) }
+    let isOrdered: Bool = !finalExecutors.isEmpty || tentative.contains { $0.view == quorumView }
+    guard isOrdered || pendingReply != nil || !mixedViewCauses.isEmpty else {
+      return whyNotOrdered(request)
+    }
+    let group: Client.ReplyGroup? =
+      best ?? pendingReply.flatMap { expectedGroup(of: $0, at: client) }
     let rule: Rule =
       group?.rule
-      ?? (done.isEmpty
+      ?? (finalExecutors.isEmpty
         ? .tentativeQuorum : client.settings.needsReplyQuorum ? .writeQuorum : .replyQuorum)
     let needs: Thresholds = client.settings.needs
     let need: Int =
       rule == .replyQuorum || world.rulesOff.contains(rule) ? needs.replies : needs.quorum
     let fact: Reason.Fact = .replies(client.id, have: best?.replies.count ?? 0, need: need)
     if let reason = whyInEarlierEpoch(client, request) { return Reason(fact, [reason]) }
-    var causes: [Reason] = quorumCause(rule, need: need, of: client) + mixed
+    var causes: [Reason] = quorumCause(rule, need: need, of: client) + mixedViewCauses
     // The quorum may need the lagging replicas if another replica's reply cannot get through.
-    let isShort: Bool =
-      done.count + tentative.count < need || (need > needs.replies && coming == nil)
+    let needsLaggingReplicas: Bool =
+      finalExecutors.count + tentative.count < need || (need > needs.replies && pendingReply == nil)
     // If tentative replies come from several views, only those from the latest view can still form
     // a quorum.
-    let latest: View? = client.replies.filter { $0.kind == .tentative }.map(\.view).max()
-    let counted: [ReplicaID] = client.replies.filter { reply in
+    let latestView: View? = client.replies.filter { $0.kind == .tentative }.map(\.view).max()
+    let countedReplicas: [ReplicaID] = client.replies.filter { reply in
       best?.replies.first?.hasSameResult(as: reply) == true
-        && (reply.kind != .tentative || reply.view == latest || mixed.isEmpty)
+        && (reply.kind != .tentative || reply.view == latestView || mixedViewCauses.isEmpty)
     }.map(\.replica)
-    for own in members where !counted.contains(own.id) {
-      if let other = otherResult(of: own.id, than: best, at: client) {
-        causes.append(other)
-      } else if let reason = whyInEarlierEpoch(own) {
+    for replica in members where !countedReplicas.contains(replica.id) {
+      if let mismatch = otherResult(of: replica.id, than: best, at: client) {
+        causes.append(mismatch)
+      } else if let reason = whyInEarlierEpoch(replica) {
         causes.append(reason)
-      } else if hasExecuted(request, own)
-        || replyInFlight(to: request, where: { $0.replica == own.id && $0.kind != .read }) != nil
+      } else if hasExecuted(request, replica)
+        || replyInFlight(to: request, where: { $0.replica == replica.id && $0.kind != .read })
+          != nil
       {
-        causes.append(missingReply(to: request, from: own.id, isRead: false))
-      } else if isOrdered, isShort {
-        causes.append(whyNotExecutedNext(at: own))
+        causes.append(missingReply(to: request, from: replica.id, isRead: false))
+      } else if isOrdered, needsLaggingReplicas {
+        causes.append(whyNotExecutedNext(at: replica))
       }
     }
     if !isOrdered { causes.append(whyNotOrdered(request)) }
     // A replica sends no second reply when its tentative execution commits.
-    if rule == .tentativeQuorum, !client.settings.needsReplyQuorum, done.count >= needs.replies,
-      coming == nil
+    if rule == .tentativeQuorum, !client.settings.needsReplyQuorum,
+      finalExecutors.count >= needs.replies,
+      pendingReply == nil
     {
       causes.append(retry(of: client, .committedReplies(need: needs.replies)))
     }
@@ -79,21 +86,21 @@ extension WaitAnalyser {
   /// Why a request is not ordered, starting with the rollback that undid it, if there was one.
   private mutating func whyNotOrdered(_ request: Request) -> Reason {
     let reason: Reason = whyNotExecuted(request)
-    for own in running where !world.isFaulty(own.id) {
-      guard let undone = own.rolledBack,
-        undone.batch.requests.contains(where: { $0.digest == request.digest })
+    for replica in running where !world.isFaulty(replica.id) {
+      guard let rollback = replica.rolledBack,
+        rollback.batch.requests.contains(where: { $0.digest == request.digest })
       else { continue }
       if case .rolledBack = reason.fact { break }
-      return Reason(.rolledBack(own.id, undone.sequence, undone.view), [reason])
+      return Reason(.rolledBack(replica.id, rollback.sequence, rollback.view), [reason])
     }
     return reason
   }
 
-  private mutating func whyNotExecutedNext(at own: Replica) -> Reason {
-    let n: SequenceNumber = own.lastExecuted.next
-    let reason: Reason? = whyNot(.executed, n, own.id)
+  private mutating func whyNotExecutedNext(at replica: Replica) -> Reason {
+    let n: SequenceNumber = replica.lastExecuted.next
+    let reason: Reason? = whyNot(.executed, n, replica.id)
     if let reason, [.tentative, .rolledBack, .down].contains(reason.fact.topic) { return reason }
-    return Reason(.notYet(own.id, .executed, n), reason.map { [$0] } ?? [])
+    return Reason(.notYet(replica.id, .executed, n), reason.map { [$0] } ?? [])
   }
 
   /// Why a client in an earlier epoch cannot count the replies of the current one; nil if it can.
@@ -103,7 +110,8 @@ extension WaitAnalyser {
     }
     // Only replies that were sent in the client's own epoch can still count.
     let reply: Envelope? = replyInFlight(to: request) { $0.view.epoch == client.view.epoch }
-    return reply.map(travelling) ?? whyNoProof(at: .client(client.id), in: client.settings.members)
+    return reply.map(inFlightReason)
+      ?? whyNoProof(at: .client(client.id), in: client.settings.members)
   }
 
   // MARK: Counting
@@ -111,7 +119,7 @@ extension WaitAnalyser {
   /// Returns the client's group of matching replies that is closest to its quorum.
   private func bestGroup(of client: Client) -> Client.ReplyGroup? {
     func rank(_ group: Client.ReplyGroup) -> (Int, Int) {
-      (group.replies.count - group.requirement.now, group.replies.count)
+      (group.replies.count - group.requirement.effectiveCount, group.replies.count)
     }
     return client.replies.map { client.group(of: $0, among: client.replies) }
       .max { rank($0) < rank($1) }
@@ -146,26 +154,26 @@ extension WaitAnalyser {
   private func otherResult(of id: ReplicaID, than best: Client.ReplyGroup?, at client: Client)
     -> Reason?
   {
-    guard let model = best?.replies.first,
+    guard let referenceReply = best?.replies.first,
       let reply = client.replies.first(where: { $0.replica == id })
     else { return nil }
-    let isSame: Bool = reply.hasSameResult(as: model)
+    let isSame: Bool = reply.hasSameResult(as: referenceReply)
     // A tentative reply of another view is replaced when the request is executed again.
     if reply.kind == .tentative, isSame || behaviour(of: id, affecting: .reply) == nil {
       return nil
     }
-    return Reason(.otherResult(id, isOtherVersion: isSame), misbehaving(id, in: .reply))
+    return Reason(.otherResult(id, isOtherVersion: isSame), byzantineCauses(id, in: .reply))
   }
 
   private mutating func missingReply(to request: Request, from id: ReplicaID, isRead: Bool)
     -> Reason
   {
-    missing(
+    whyMissing(
       .reply, from: .replica(id), to: .client(request.client), isSent: true,
       where: {
         guard case .reply(let reply) = $0 else { return false }
         return reply.timestamp == request.timestamp && (reply.kind == .read) == isRead
-      }, unsent: { $0.down(id) })
+      }, unsent: { $0.crashReason(id) })
   }
 
   private func retry(of client: Client, _ purpose: Reason.RetryPurpose) -> Reason {
@@ -184,27 +192,31 @@ extension WaitAnalyser {
     let replier: ReplicaID = client.settings.replier(for: request.timestamp, of: client.id)
     let isWrong: Bool = client.replies.contains { $0.replica == replier }
     let fact: Reason.Fact = .fullResult(client.id, from: replier, isWrong: isWrong)
-    let blame: [Reason] = isWrong ? misbehaving(replier, in: .reply) : []
-    let answer: Envelope? = replyInFlight(to: request) {
+    let faultCauses: [Reason] = isWrong ? byzantineCauses(replier, in: .reply) : []
+    let fullReply: Envelope? = replyInFlight(to: request) {
       !$0.isDigest && ($0.kind == .read) == client.isReading
     }
-    if let answer { return Reason(fact, blame + [travelling(answer)]) }
-    if let reason = whyInEarlierEpoch(client, request) { return Reason(fact, blame + [reason]) }
+    if let fullReply { return Reason(fact, faultCauses + [inFlightReason(fullReply)]) }
+    if let reason = whyInEarlierEpoch(client, request) {
+      return Reason(fact, faultCauses + [reason])
+    }
     guard !isWrong, client.retries == 0 else {
-      let again: Envelope? = inFlight.first { $0.from == owner && $0.due != nil }
+      let resentRequest: Envelope? = inFlight.first { $0.from == owner && $0.due != nil }
       let faults: [Reason] = running.compactMap {
-        fault(.request, owner, .replica($0.id)) ?? fault(.reply, .replica($0.id), owner)
+        linkFault(.request, owner, .replica($0.id)) ?? linkFault(.reply, .replica($0.id), owner)
       }
       let purpose: Reason.RetryPurpose =
         client.isReading && client.retries > 0 ? .orderedRead : .fullResult
-      return Reason(fact, blame + faults + [again.map(travelling) ?? retry(of: client, purpose)])
+      return Reason(
+        fact,
+        faultCauses + faults + [resentRequest.map(inFlightReason) ?? retry(of: client, purpose)])
     }
-    let own: Replica = replica(replier)
+    let replica: Replica = pbftReplica(replier)
     let cause: Reason =
       client.isReading
-      ? whyNoAnswer(to: request, from: own)
-      : hasExecuted(request, own) || world.isCrashed(replier)
-        ? missingReply(to: request, from: replier, isRead: false) : whyNotExecutedNext(at: own)
+      ? whyNoAnswer(to: request, from: replica)
+      : hasExecuted(request, replica) || world.isCrashed(replier)
+        ? missingReply(to: request, from: replier, isRead: false) : whyNotExecutedNext(at: replica)
     return Reason(fact, [cause, retry(of: client, .fullResult)])
   }
 
@@ -221,46 +233,49 @@ extension WaitAnalyser {
     if let reason = whyInEarlierEpoch(client, request) {
       causes.append(reason)
     } else {
-      for own in members where best?.replies.contains(where: { $0.replica == own.id }) != true {
+      for replica in members
+      where best?.replies.contains(where: { $0.replica == replica.id }) != true {
         causes.append(
-          otherResult(of: own.id, than: best, at: client) ?? whyNoAnswer(to: request, from: own))
+          otherResult(of: replica.id, than: best, at: client)
+            ?? whyNoAnswer(to: request, from: replica))
       }
     }
     return Reason(fact, causes + [retry(of: client, .orderedRead)])
   }
 
   /// Explains why the client has no answer to its READ from one replica.
-  private mutating func whyNoAnswer(to request: Request, from own: Replica) -> Reason {
-    let (client, to): (Principal, Principal) = (.client(request.client), .replica(own.id))
-    if let answer = replyInFlight(to: request, where: { $0.replica == own.id }) {
-      return travelling(answer)
+  private mutating func whyNoAnswer(to request: Request, from replica: Replica) -> Reason {
+    let (client, to): (Principal, Principal) = (.client(request.client), .replica(replica.id))
+    if let answer = replyInFlight(to: request, where: { $0.replica == replica.id }) {
+      return inFlightReason(answer)
     }
-    if world.isCrashed(own.id) { return down(own.id) }
-    if own.pendingReads.contains(where: { $0.request.digest == request.digest }),
-      let result = own.readObstacle
+    if world.isCrashed(replica.id) { return crashReason(replica.id) }
+    if replica.pendingReads.contains(where: { $0.request.digest == request.digest }),
+      let result = replica.reasonToDeferReads
     {
-      let obstacle: Reason.ReadObstacle = Reason.ReadObstacle(result, in: own.view)
-      return Reason(.readWaits(own.id, obstacle), causes(of: obstacle, at: own))
+      let obstacle: Reason.ReadObstacle = Reason.ReadObstacle(result, in: replica.view)
+      return Reason(.readWaits(replica.id, obstacle), causes(of: obstacle, at: replica))
     }
-    let question: Envelope? = inFlight.first {
+    let readInFlight: Envelope? = inFlight.first {
       guard case .read(let read) = $0.message else { return false }
       return $0.to == to && read.request.digest == request.digest
     }
     // A replica keeps no record of the READs that it has answered.
-    return question.map(travelling) ?? invalidMACs(of: request, at: [own.id]).first
-      ?? misbehaving(own.id, in: .reply, to: client).first ?? fault(.read, client, to) ?? fault(
+    return readInFlight.map(inFlightReason) ?? invalidMACs(of: request, at: [replica.id]).first
+      ?? byzantineCauses(replica.id, in: .reply, to: client).first ?? linkFault(.read, client, to)
+      ?? linkFault(
         .reply, to, client)
-      ?? whyInEarlierEpoch(own) ?? Reason(.readLost(own.id))
+      ?? whyInEarlierEpoch(replica) ?? Reason(.readLost(replica.id))
   }
 
-  private mutating func causes(of obstacle: Reason.ReadObstacle, at own: Replica) -> [Reason] {
+  private mutating func causes(of obstacle: Reason.ReadObstacle, at replica: Replica) -> [Reason] {
     switch obstacle {
-    case .uncommitted(let n): return whyNot(.committed, n, own.id).map { [$0] } ?? []
+    case .uncommitted(let n): return whyNot(.committed, n, replica.id).map { [$0] } ?? []
     case .rolledBack:
-      return whyNotByVotes(.executed, own.lastExecuted.next, own.id).map { [$0] } ?? []
-    case .changingView: return [whyElsewhere(own, from: workingView)]
-    case .missingState: return [transferring(own)]
-    case .endOfEpoch(let n): return [whyEpochHasNotEnded(at: n, seenFrom: own.id)]
+      return whyNotByVotes(.executed, replica.lastExecuted.next, replica.id).map { [$0] } ?? []
+    case .changingView: return [whyInOtherView(replica, from: quorumView)]
+    case .missingState: return [whyTransferWaits(replica)]
+    case .endOfEpoch(let n): return [whyEpochHasNotEnded(at: n, seenFrom: replica.id)]
     }
   }
 }

@@ -8,17 +8,17 @@ extension WaitAnalyser {
   mutating func whyNotByVotes(
     _ milestone: Milestone, _ n: SequenceNumber, _ id: ReplicaID
   ) -> Reason? {
-    let own = replica(id)
-    if n <= own.lastExecuted || n <= own.low { return nil }
-    let phase = own.phase(of: n)
+    let replica = pbftReplica(id)
+    if n <= replica.lastExecuted || n <= replica.low { return nil }
+    let phase = replica.phase(of: n)
     if milestone == .prePrepared && phase >= .prePrepared { return nil }
     if milestone == .prepared && phase >= .prepared { return nil }
     if milestone == .committed && phase >= .committed { return nil }
     // Do not repeat an explanation that appears earlier in the chain.
-    guard asked.insert(.milestone(milestone, n, id)).inserted else {
+    guard answeredQuestions.insert(.milestone(milestone, n, id)).inserted else {
       return Reason(.notYet(id, milestone, n))
     }
-    if world.isCrashed(id) { return down(id) }
+    if world.isCrashed(id) { return crashReason(id) }
     // With reconfiguration (not in the paper), `n` may belong to an epoch before this replica
     // joined or after it left.
     let members = world.settings(at: n).members
@@ -27,58 +27,61 @@ extension WaitAnalyser {
       members.contains(id) || (members.epoch < world.members.epoch && world.members.contains(id))
     else {
       return Reason(
-        .decidedByOthers(id, n, epoch: members.epoch, members.replicas), remedy: joining(id))
+        .decidedByOthers(id, n, epoch: members.epoch, members.replicas),
+        remedy: joinCommand(for: id))
     }
-    if members.epoch > world.members.epoch, members.epoch > own.view.epoch {
+    if members.epoch > world.members.epoch, members.epoch > replica.view.epoch {
       return whyEpochHasNotEnded(at: members.since, seenFrom: id)
     }
     // In-flight votes from the replica's own epoch may still commit the sequence number.
     let canComplete: Bool =
-      own.isMember && members.epoch == own.view.epoch
+      replica.isMember && members.epoch == replica.view.epoch
       && inFlight.contains {
-        $0.to == .replica(id) && $0.message.sequence == n && $0.message.view == own.view
+        $0.to == .replica(id) && $0.message.sequence == n && $0.message.view == replica.view
       }
-    if !canComplete, let reason = whyInEarlierEpoch(own) { return reason }
-    guard own.isMember else {
-      return Reason(.hasLeft(id, epoch: own.view.epoch), remedy: joining(id))
+    if !canComplete, let reason = whyInEarlierEpoch(replica) { return reason }
+    guard replica.isMember else {
+      return Reason(.hasLeft(id, epoch: replica.view.epoch), remedy: joinCommand(for: id))
     }
     // A silent replica cannot ask for missing messages; other Byzantine replicas catch up like
     // correct ones.
-    if let misbehaviour = world.misbehaviour(of: id)?.order, misbehaviour == .silence,
-      !own.isActive || phase == .empty
+    if let faultBehaviour = world.firstActiveFault(of: id)?.behaviour, faultBehaviour == .silence,
+      !replica.isActive || phase == .empty
     {
-      return Reason(.misbehaves(id, misbehaviour), remedy: .honest(id))
+      return Reason(.misbehaves(id, faultBehaviour), remedy: .honest(id))
     }
-    if let transfer = own.transfer, milestone == .executed || n <= transfer.sequence {
-      return transferring(own)
+    if let transfer = replica.transfer, milestone == .executed || n <= transfer.sequence {
+      return whyTransferWaits(replica)
     }
     if phase == .committed {
       // A committed sequence number waits until every lower one has been executed (§4.2).
-      let lower = own.lastExecuted.next
+      let lower = replica.lastExecuted.next
       return Reason(
         .waitsForLower(id, n, lower: lower), whyNot(.executed, lower, id).map { [$0] } ?? [])
     }
-    if let reason = whyBehind(n, own) { return reason }
+    if let reason = whyBehind(n, replica) { return reason }
     // New commits can happen only in the view in which a quorum is active.
-    let working = workingView.flatMap { $0 > own.view && $0.epoch == own.view.epoch ? $0 : nil }
-    guard own.isActive, working == nil else {
-      let elsewhere = whyElsewhere(own, from: working)
+    let laterQuorumView = quorumView.flatMap {
+      $0 > replica.view && $0.epoch == replica.view.epoch ? $0 : nil
+    }
+    guard replica.isActive, laterQuorumView == nil else {
+      let viewReason = whyInOtherView(replica, from: laterQuorumView)
       // A view change alone cannot help if there is no request to order.
-      return isWanted(n)
-        ? elsewhere
+      return hasRequest(for: n)
+        ? viewReason
         : Reason(
-          elsewhere.fact, remedy: elsewhere.remedy, [whyNothingRequested] + elsewhere.causes)
+          viewReason.fact, remedy: viewReason.remedy, [whyNothingRequested] + viewReason.causes)
     }
     switch phase {
-    case .empty: return whyNotPrePrepared(n, own)
-    case .prePrepared: return votes(.prepare, n, own)
-    default: return votes(.commit, n, own)
+    case .empty: return whyNotPrePrepared(n, replica)
+    case .prePrepared: return whyTooFewVotes(.prepare, n, replica)
+    default: return whyTooFewVotes(.commit, n, replica)
     }
   }
 
   /// Returns the request that would add a replica to the cluster; nil if it is a member or no
   /// change can be requested yet.
-  private func joining(_ id: ReplicaID) -> Command? {
+  private func joinCommand(for id: ReplicaID) -> Command? {
     guard world.pendingMembers == nil, !world.members.contains(id),
       let administrator = world.administrator, world.clients[administrator.index].outstanding == nil
     else { return nil }
@@ -87,33 +90,35 @@ extension WaitAnalyser {
 
   // MARK: The PRE-PREPARE
 
-  private mutating func whyNotPrePrepared(_ n: SequenceNumber, _ own: Replica) -> Reason {
-    if n > own.high {
-      return Reason(.windowFull(own.id, n, high: own.high), whyNotStable(own))
+  private mutating func whyNotPrePrepared(_ n: SequenceNumber, _ replica: Replica) -> Reason {
+    if n > replica.high {
+      return Reason(.windowFull(replica.id, n, high: replica.high), whyNotStable(replica))
     }
-    if let slot = own.log[n], slot.prePrepare != nil { return unknownRequests(slot, at: own) }
-    if let reason = whyUnverified(n, own) { return reason }
-    let primary = replica(own.primary)
-    if primary.id == own.id { return whyNothingProposed(n, primary) }
-    let proposal = primary.view == own.view ? primary.log[n]?.prePrepare : nil
+    if let slot = replica.log[n], slot.prePrepare != nil {
+      return unknownRequests(slot, at: replica)
+    }
+    if let reason = whyUnverified(n, replica) { return reason }
+    let primary = pbftReplica(replica.primary)
+    if primary.id == replica.id { return whyNothingProposed(n, primary) }
+    let proposal = primary.view == replica.view ? primary.log[n]?.prePrepare : nil
     let message = proposal.map { Message.prePrepare($0, primary.log[n]?.batch) }
-    let reason = missing(
-      .prePrepare, from: .replica(primary.id), to: .replica(own.id), isSent: proposal != nil,
-      message, where: { $0.sequence == n && $0.view == own.view },
-      unsent: { explainer in
-        primary.view == own.view && primary.isActive
-          ? explainer.whyNothingProposed(n, primary)
-          : explainer.whyInEarlierEpoch(primary)
+    let reason = whyMissing(
+      .prePrepare, from: .replica(primary.id), to: .replica(replica.id), isSent: proposal != nil,
+      message, where: { $0.sequence == n && $0.view == replica.view },
+      unsent: { analyser in
+        primary.view == replica.view && primary.isActive
+          ? analyser.whyNothingProposed(n, primary)
+          : analyser.whyInEarlierEpoch(primary)
             ?? Reason(
               .elsewhere(primary.id, primary.view, isActive: primary.isActive),
-              [explainer.repair(.replica(own.id), .replica(primary.id))])
+              [analyser.whyNotResent(.replica(replica.id), .replica(primary.id))])
       })
     // A view-change timer will detect a crashed or Byzantine primary.
     switch reason.fact {
     case .down, .misbehaves:
       return Reason(
         reason.fact, remedy: reason.remedy,
-        reason.causes + (earliestSuspicion.map { [$0] } ?? []))
+        reason.causes + (earliestViewChangeTimer.map { [$0] } ?? []))
     default: return reason
     }
   }
@@ -122,7 +127,7 @@ extension WaitAnalyser {
   private mutating func whyNothingProposed(_ n: SequenceNumber, _ primary: Replica) -> Reason {
     if n <= primary.low {
       return Reason(
-        .waitsForLower(primary.id, n, lower: primary.low), [earliestHelp(for: primary)])
+        .waitsForLower(primary.id, n, lower: primary.low), [nextResend(for: primary)])
     }
     var causes: [Reason] = []
     if n > primary.lastExecuted + world.settings.assignAhead {
@@ -137,9 +142,9 @@ extension WaitAnalyser {
     } else if n > primary.high {
       causes = whyNotStable(primary)
     }
-    if causes.isEmpty, primary.transfer != nil { causes = [transferring(primary)] }
-    if causes.isEmpty, let coming = request(missedBy: primary) {
-      causes = fates(of: coming, at: primary.id)
+    if causes.isEmpty, primary.transfer != nil { causes = [whyTransferWaits(primary)] }
+    if causes.isEmpty, let missedRequest = request(missedBy: primary) {
+      causes = whyPrimaryLacks(missedRequest, at: primary.id)
     }
     return Reason(
       .notProposed(primary.id, primary.view, n), causes.isEmpty ? [whyNothingRequested] : causes)
@@ -147,17 +152,17 @@ extension WaitAnalyser {
 
   var whyNothingRequested: Reason {
     // A client that waits for an answer sends no other request before it (§4.1).
-    let free = world.clients.first { $0.outstanding == nil }?.id
-    let answered = world.clients.first?.outstanding.map {
+    let idleClient = world.clients.first { $0.outstanding == nil }?.id
+    let runUntilAnswered = world.clients.first?.outstanding.map {
       Command.runUntil(.accepted(RequestName($0), result: nil), within: nil)
     }
     return Reason(
       .nothingRequested,
-      remedy: free.map { .request($0, .append(key: "x", value: "1")) } ?? answered)
+      remedy: idleClient.map { .request($0, .append(key: "x", value: "1")) } ?? runUntilAnswered)
   }
 
   /// Whether any client is waiting for a reply, or `n` has already been assigned.
-  private func isWanted(_ n: SequenceNumber) -> Bool {
+  private func hasRequest(for n: SequenceNumber) -> Bool {
     world.clients.contains { $0.outstanding != nil }
       || world.pbftReplicas.contains { n <= $0.lastExecuted || $0.log[n]?.prePrepare != nil }
   }
@@ -172,58 +177,61 @@ extension WaitAnalyser {
 
   /// Returns the reason for the replica's resend timer, or for a Byzantine fault that may block its
   /// STATUS or FETCH.
-  func earliestHelp(for own: Replica) -> Reason {
+  func nextResend(for replica: Replica) -> Reason {
     // A Byzantine replica may never send its STATUS or FETCH.
-    if let misbehaviour = behaviour(of: own.id, affecting: .status, .fetch) {
-      return Reason(.misbehaves(own.id, misbehaviour), remedy: .honest(own.id))
+    if let faultBehaviour = behaviour(of: replica.id, affecting: .status, .fetch) {
+      return Reason(.misbehaves(replica.id, faultBehaviour), remedy: .honest(replica.id))
     }
-    return timer(.replica(own.id), .resend)
+    return timer(.replica(replica.id), .resend)
       ?? Reason(
-        .noTimer(.replica(own.id), .resend, .unaware), remedy: .fire(.replica(own.id), .resend))
+        .noTimer(.replica(replica.id), .resend, .unaware),
+        remedy: .fire(.replica(replica.id), .resend))
   }
 
   /// Explains the wait of a replica that knows only a PRE-PREPARE's digest and is fetching its
   /// requests (§4.4).
-  mutating func unknownRequests(_ slot: Slot, at own: Replica) -> Reason {
-    Reason(.requestsUnknown(own.id, slot.sequence), [whereIsBatch(slot.sequence, for: own)])
+  mutating func unknownRequests(_ slot: Slot, at replica: Replica) -> Reason {
+    Reason(
+      .requestsUnknown(replica.id, slot.sequence), [whyBatchMissing(slot.sequence, for: replica)])
   }
 
   /// Returns the reason for the in-flight DATA or FETCH of a missing batch, or else for the
   /// replica's next attempt.
-  func whereIsBatch(_ n: SequenceNumber, for own: Replica) -> Reason {
-    let to = Principal.replica(own.id)
-    let answer = inFlight.first {
+  func whyBatchMissing(_ n: SequenceNumber, for replica: Replica) -> Reason {
+    let to = Principal.replica(replica.id)
+    let dataMessage = inFlight.first {
       $0.to == to && $0.message.kind == .data && $0.message.sequence == n
     }
-    let questions: [Envelope] = inFlight.filter { $0.from == to && $0.message.kind == .fetch }
-    let question: Envelope? =
-      questions.first { copy in running.contains { copy.to == .replica($0.id) } } ?? questions.first
-    return (answer ?? question).map(travelling) ?? earliestHelp(for: own)
+    let fetchMessages: [Envelope] = inFlight.filter { $0.from == to && $0.message.kind == .fetch }
+    let fetchMessage: Envelope? =
+      fetchMessages.first { copy in running.contains { copy.to == .replica($0.id) } }
+      ?? fetchMessages.first
+    return (dataMessage ?? fetchMessage).map(inFlightReason) ?? nextResend(for: replica)
   }
 
   // MARK: Votes
 
   /// Explains each PREPARE or COMMIT that a replica is missing for sequence number `n`.
-  private mutating func votes(
-    _ kind: Message.Kind, _ n: SequenceNumber, _ own: Replica
+  private mutating func whyTooFewVotes(
+    _ kind: Message.Kind, _ n: SequenceNumber, _ replica: Replica
   ) -> Reason {
-    guard let slot = own.log[n], let accepted = slot.prePrepare else {
-      return Reason(.notYet(own.id, .prePrepared, n))
+    guard let slot = replica.log[n], let prePrepare = slot.prePrepare else {
+      return Reason(.notYet(replica.id, .prePrepared, n))
     }
     let isPrepare = kind == .prepare
-    let settings = own.settings
+    let settings = replica.settings
     let have = isPrepare ? slot.matchingPrepares(in: settings) : slot.matchingCommits()
     let need = isPrepare ? settings.needs.prepares : settings.needs.quorum
     var causes: [Reason] = []
-    for sender in settings.members.replicas where sender != own.id {
-      if isPrepare, sender == own.primary { continue }
+    for sender in settings.members.replicas where sender != replica.id {
+      if isPrepare, sender == replica.primary { continue }
       if let digest = vote(of: sender, kind, in: slot)?.digest {
-        if digest != accepted.digest { causes.append(Reason(.votedOtherwise(sender, n))) }
+        if digest != prePrepare.digest { causes.append(Reason(.votedOtherwise(sender, n))) }
         continue
       }
-      causes.append(whyNoVote(kind, n, accepted, of: replica(sender), at: own))
+      causes.append(whyNoVote(kind, n, prePrepare, of: pbftReplica(sender), at: replica))
     }
-    return Reason(.votes(kind, n, at: own.id, have: have, need: need), causes)
+    return Reason(.votes(kind, n, at: replica.id, have: have, need: need), causes)
   }
 
   private func vote(
@@ -235,100 +243,108 @@ extension WaitAnalyser {
   }
 
   mutating func whyNoVote(
-    _ kind: Message.Kind, _ n: SequenceNumber, _ accepted: PrePrepare, of sender: Replica,
-    at own: Replica
+    _ kind: Message.Kind, _ n: SequenceNumber, _ prePrepare: PrePrepare, of sender: Replica,
+    at replica: Replica
   ) -> Reason {
     // Until the sender has entered this view, its log holds the votes of an earlier view.
-    let isThere = sender.view == own.view && sender.isActive
-    let given = isThere ? sender.log[n].flatMap { vote(of: sender.id, kind, in: $0) } : nil
+    let isInSameView = sender.view == replica.view && sender.isActive
+    let sentVote = isInSameView ? sender.log[n].flatMap { vote(of: sender.id, kind, in: $0) } : nil
     // At or below its low watermark, the sender has already voted and discarded the vote (§4.3).
     let isDiscarded = n <= sender.low
-    return missing(
-      kind, from: .replica(sender.id), to: .replica(own.id),
-      isSent: given?.digest == accepted.digest || isDiscarded, given?.message,
-      where: { $0.sequence == n && $0.view == own.view },
-      unsent: { explainer in
-        if given != nil
-          || (isThere
-            && sender.log[n]?.prePrepare.map(\.digest) ?? accepted.digest != accepted.digest)
+    return whyMissing(
+      kind, from: .replica(sender.id), to: .replica(replica.id),
+      isSent: sentVote?.digest == prePrepare.digest || isDiscarded, sentVote?.message,
+      where: { $0.sequence == n && $0.view == replica.view },
+      unsent: { analyser in
+        if sentVote != nil
+          || (isInSameView
+            && sender.log[n]?.prePrepare.map(\.digest) ?? prePrepare.digest != prePrepare.digest)
         {
           return Reason(.votedOtherwise(sender.id, n))
         }
-        if !isThere {
-          return explainer.whyElsewhere(sender)
+        if !isInSameView {
+          return analyser.whyInOtherView(sender)
         }
         let milestone: Milestone = kind == .prepare ? .prePrepared : .prepared
-        let why = explainer.whyNot(milestone, n, sender.id)
-        return Reason(.notYet(sender.id, milestone, n), why.map { [$0] } ?? [])
+        let cause = analyser.whyNot(milestone, n, sender.id)
+        return Reason(.notYet(sender.id, milestone, n), cause.map { [$0] } ?? [])
       })
   }
 
   // MARK: Checkpoints and state
 
   /// Explains why the replica's next checkpoint is not stable, so that h cannot advance (§4.3).
-  mutating func whyNotStable(_ own: Replica) -> [Reason] {
-    guard asked.insert(.checkpoint(own.id)).inserted else { return [] }
+  mutating func whyNotStable(_ replica: Replica) -> [Reason] {
+    guard answeredQuestions.insert(.checkpoint(replica.id)).inserted else { return [] }
     let interval = world.settings.checkpointInterval
-    guard let taken = own.ownCheckpoints.last(where: { $0.sequence > own.low }) else {
-      let n = SequenceNumber((own.low.number / interval + 1) * interval)
-      let reason = whyNot(.executed, own.lastExecuted.next, own.id)
-      return [Reason(.notYet(own.id, .executed, n), reason.map { [$0] } ?? [])]
+    guard let ownCheckpoint = replica.ownCheckpoints.last(where: { $0.sequence > replica.low })
+    else {
+      let n = SequenceNumber((replica.low.number / interval + 1) * interval)
+      let reason = whyNot(.executed, replica.lastExecuted.next, replica.id)
+      return [Reason(.notYet(replica.id, .executed, n), reason.map { [$0] } ?? [])]
     }
-    let held = own.checkpoints.filter { $0.sequence == taken.sequence }
-    let have = held.count { $0.digest == taken.digest }
+    let receivedCheckpoints = replica.checkpoints.filter { $0.sequence == ownCheckpoint.sequence }
+    let have = receivedCheckpoints.count { $0.digest == ownCheckpoint.digest }
     var causes: [Reason] = []
-    for sender in own.members(at: taken.sequence).replicas.map(replica)
-    where sender.id != own.id && !held.contains(where: { $0.replica == sender.id }) {
+    for sender in replica.members(at: ownCheckpoint.sequence).replicas.map(pbftReplica)
+    where sender.id != replica.id
+      && !receivedCheckpoints.contains(where: { $0.replica == sender.id })
+    {
       causes.append(
-        missing(
-          .checkpoint, from: .replica(sender.id), to: .replica(own.id),
-          isSent: sender.lastExecuted >= taken.sequence,
-          where: { $0.sequence == taken.sequence },
-          unsent: { explainer in
+        whyMissing(
+          .checkpoint, from: .replica(sender.id), to: .replica(replica.id),
+          isSent: sender.lastExecuted >= ownCheckpoint.sequence,
+          where: { $0.sequence == ownCheckpoint.sequence },
+          unsent: { analyser in
             let next = sender.lastExecuted.next
-            let reason = explainer.whyNot(.executed, next, sender.id)
+            let reason = analyser.whyNot(.executed, next, sender.id)
             return Reason(.notYet(sender.id, .executed, next), reason.map { [$0] } ?? [])
           }))
     }
     return [
       Reason(
         .votes(
-          .checkpoint, taken.sequence, at: own.id, have: have,
-          need: world.settings(at: taken.sequence).needs.stable),
+          .checkpoint, ownCheckpoint.sequence, at: replica.id, have: have,
+          need: world.settings(at: ownCheckpoint.sequence).needs.stable),
         causes)
     ]
   }
 
   /// Explains what a replica's state transfer is waiting for, such as its FETCH or the DATA in
   /// response.
-  mutating func transferring(_ own: Replica) -> Reason {
-    guard let transfer = own.transfer else { return Reason(.notYet(own.id, .executed, own.low)) }
-    let (source, to) = (Principal.replica(transfer.source), Principal.replica(own.id))
-    let answer = inFlight.first {
+  mutating func whyTransferWaits(_ replica: Replica) -> Reason {
+    guard let transfer = replica.transfer else {
+      return Reason(.notYet(replica.id, .executed, replica.low))
+    }
+    let (source, to) = (Principal.replica(transfer.source), Principal.replica(replica.id))
+    let dataMessage = inFlight.first {
       $0.to == to && $0.message.kind == .data && $0.message.sequence == transfer.sequence
     }
-    let asked: [Principal] = transfer.asked(under: own.settings).map(Principal.replica)
-    let question = inFlight.first {
-      $0.from == to && asked.contains($0.to) && $0.message.kind == .fetch
+    let fetchRecipients: [Principal] = transfer.sourcesToAsk(under: replica.settings).map(
+      Principal.replica)
+    let fetchMessage = inFlight.first {
+      $0.from == to && fetchRecipients.contains($0.to) && $0.message.kind == .fetch
     }
-    let again = earliestHelp(for: own)
+    let retryReason = nextResend(for: replica)
     let causes: [Reason]
-    if let copy = answer ?? question {
-      causes = [travelling(copy)]
+    if let copy = dataMessage ?? fetchMessage {
+      causes = [inFlightReason(copy)]
     } else if world.isCrashed(transfer.source) {
-      causes = [down(transfer.source), again]
-    } else if let misbehaviour = behaviour(of: transfer.source, affecting: .data, to: to) {
+      causes = [crashReason(transfer.source), retryReason]
+    } else if let faultBehaviour = behaviour(of: transfer.source, affecting: .data, to: to) {
       causes = [
-        Reason(.misbehaves(transfer.source, misbehaviour), remedy: .honest(transfer.source)), again,
+        Reason(.misbehaves(transfer.source, faultBehaviour), remedy: .honest(transfer.source)),
+        retryReason,
       ]
-    } else if let fault = fault(.fetch, to, source) ?? fault(.data, source, to) {
-      causes = [fault, again]
+    } else if let fault = linkFault(.fetch, to, source) ?? linkFault(.data, source, to) {
+      causes = [fault, retryReason]
     } else {
-      causes = [again]
+      causes = [retryReason]
     }
     return Reason(
       .transfer(
-        own.id, transfer.sequence, source: transfer.source, attempt: transfer.attempt + 1), causes)
+        replica.id, transfer.sequence, source: transfer.source, attempt: transfer.attempt + 1),
+      causes)
   }
 }
 
@@ -337,42 +353,45 @@ extension WaitAnalyser {
 extension WaitAnalyser {
   /// Explains why a replica lacks a checkpoint state that covers `n`; nil if votes can still commit
   /// `n` there.
-  mutating func whyBehind(_ n: SequenceNumber, _ own: Replica) -> Reason? {
-    let holders = running.filter { $0.id != own.id && !world.isFaulty($0.id) && $0.low >= n }
-    let isComing = inFlight.contains {
-      $0.to == .replica(own.id) && $0.message.sequence == n
+  mutating func whyBehind(_ n: SequenceNumber, _ replica: Replica) -> Reason? {
+    let holders = running.filter { $0.id != replica.id && !world.isFaulty($0.id) && $0.low >= n }
+    let hasVoteInFlight = inFlight.contains {
+      $0.to == .replica(replica.id) && $0.message.sequence == n
         && [.prePrepare, .prepare, .commit].contains($0.message.kind)
     }
-    guard let holder = holders.max(by: { $0.low < $1.low }), !isComing else { return nil }
+    guard let holder = holders.max(by: { $0.low < $1.low }), !hasVoteInFlight else { return nil }
     if world.rulesOff.contains(.stateTransfer) {
       // As long as a quorum has not discarded `n`, their votes are enough.
-      let those = running.count { $0.low < n }
-      return those >= world.settings.needs.quorum
+      let retainingCount = running.count { $0.low < n }
+      return retainingCount >= world.settings.needs.quorum
         ? nil
         : Reason(
-          .outdated(own.id, n, checkpoint: holder.low, at: holder.id, isKnown: true),
-          [off(.stateTransfer)])
+          .outdated(replica.id, n, checkpoint: holder.low, at: holder.id, isKnown: true),
+          [ruleOffReason(.stateTransfer)])
     }
-    let known = own.fetchable.map { $0 >= n } ?? false
+    let knowsCheckpoint = replica.fetchableCheckpoint.map { $0 >= n } ?? false
     return Reason(
-      .outdated(own.id, n, checkpoint: holder.low, at: holder.id, isKnown: known),
-      known ? [earliestHelp(for: own)] : whyUnheard(of: n, own, holders))
+      .outdated(replica.id, n, checkpoint: holder.low, at: holder.id, isKnown: knowsCheckpoint),
+      knowsCheckpoint
+        ? [nextResend(for: replica)] : whyCheckpointUnknown(covering: n, replica, holders))
   }
 
   /// Explains why a replica has not received the CHECKPOINTs that would show it to be behind.
-  private func whyUnheard(
-    of n: SequenceNumber, _ own: Replica, _ holders: [Replica]
+  private func whyCheckpointUnknown(
+    covering n: SequenceNumber, _ replica: Replica, _ holders: [Replica]
   ) -> [Reason] {
-    let me = Principal.replica(own.id)
-    let coming = inFlight.first {
+    let principal = Principal.replica(replica.id)
+    let envelope = inFlight.first {
       $0.due != nil
-        && ($0.to == me && $0.message.kind == .checkpoint && $0.message.sequence ?? .zero >= n
-          || $0.from == me && $0.message.kind == .status)
+        && ($0.to == principal && $0.message.kind == .checkpoint
+          && $0.message.sequence ?? .zero >= n
+          || $0.from == principal && $0.message.kind == .status)
     }
-    if let coming { return [travelling(coming)] }
+    if let envelope { return [inFlightReason(envelope)] }
     let faults = holders.compactMap { holder in
-      fault(.status, me, .replica(holder.id)) ?? fault(.checkpoint, .replica(holder.id), me)
+      linkFault(.status, principal, .replica(holder.id))
+        ?? linkFault(.checkpoint, .replica(holder.id), principal)
     }
-    return faults + [earliestHelp(for: own)]
+    return faults + [nextResend(for: replica)]
   }
 }

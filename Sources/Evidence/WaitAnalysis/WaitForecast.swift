@@ -18,16 +18,16 @@ package struct WaitForecast: Sendable {
   package static func eventLimit(in world: World) -> Int { 400 + 100 * world.cluster.replicaCount }
 
   package init(of awaited: Awaited, in world: World) {
-    guard case .open(var before) = awaited.status(in: world, after: nil) else { return }
+    guard case .pending(var previousCount) = awaited.status(in: world, after: nil) else { return }
     var future: World = world.trialCopy(for: .idle)
     let node: Principal? = awaited.node
     for _ in 0..<Self.eventLimit(in: world) {
       guard let event = future.processOneEvent() else { return }
       guard node == nil || event.node == node else { continue }
       switch awaited.status(in: future, after: event) {
-      case .open(let count):
-        if count > before, firstAdvance == nil { firstAdvance = event }
-        before = count
+      case .pending(let count):
+        if count > previousCount, firstAdvance == nil { firstAdvance = event }
+        previousCount = count
       case .done:
         (firstAdvance, isCompleted) = (firstAdvance ?? event, true)
         return

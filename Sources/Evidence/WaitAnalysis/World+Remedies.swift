@@ -4,15 +4,15 @@ package import Simulation
 /// The commands that may end a wait.
 package struct Remedies: Hashable, Sendable {
   /// The suggested commands, most promising first.
-  package let acts: [Command]
+  package let commands: [Command]
   /// Whether a trial run has shown that the first command is sufficient on its own.
-  package let isEnough: Bool
+  package let isFirstSufficient: Bool
 }
 
 /// Finds sufficient remedies by trying them on a copy of the simulation.
 extension World {
   /// The simulated time within which a remedy must succeed to count as sufficient.
-  private static let trial = Duration.seconds(10)
+  private static let trialDuration = Duration.seconds(10)
 
   /// Returns the commands that may bring sequence number `n` to a milestone at a replica, with a
   /// sufficient one first.
@@ -34,28 +34,29 @@ extension World {
     // Real signatures dominate the running time and do not affect the outcome.
     copy.use(.ideal)
     for goal in goals where copy.reaches(goal) {
-      return Remedies(acts: [.runUntil(goal, within: nil)], isEnough: true)
+      return Remedies(commands: [.runUntil(goal, within: nil)], isFirstSufficient: true)
     }
-    let acts = reason.remedies.filter { if case .run = $0 { false } else { true } }
+    let commands = reason.remedies.filter { if case .run = $0 { false } else { true } }
     // If the reason names one faulty link, others may be faulty too, so also try healing all links.
-    let heals = acts.contains { if case .heal(.some) = $0 { true } else { false } }
+    let healsOneLink = commands.contains { if case .heal(.some) = $0 { true } else { false } }
     let candidates =
-      acts.prefix(6) + (heals && !acts.contains(.heal(nil)) ? [.heal(nil)] : [])
+      commands.prefix(6) + (healsOneLink && !commands.contains(.heal(nil)) ? [.heal(nil)] : [])
       // The cause may be a disabled rule that the reason does not mention.
       + Rule.allCases.filter(rulesOff.contains).prefix(4).map { .rule($0, isOn: true) }
-    let enough = candidates.first { act in
-      var tried = copy
-      guard (try? tried.perform(act)) != nil else { return false }
-      return goals.contains(where: tried.reaches)
+    let sufficientCommand = candidates.first { command in
+      var trialWorld = copy
+      guard (try? trialWorld.perform(command)) != nil else { return false }
+      return goals.contains(where: trialWorld.reaches)
     }
     return Remedies(
-      acts: (enough.map { [$0] } ?? []) + reason.remedies.filter { $0 != enough },
-      isEnough: enough != nil)
+      commands: (sufficientCommand.map { [$0] } ?? [])
+        + reason.remedies.filter { $0 != sufficientCommand },
+      isFirstSufficient: sufficientCommand != nil)
   }
 
   private func reaches(_ goal: Condition) -> Bool {
     var copy = self
-    return (try? copy.perform(.runUntil(goal, within: Self.trial))) != nil
+    return (try? copy.perform(.runUntil(goal, within: Self.trialDuration))) != nil
   }
 }
 

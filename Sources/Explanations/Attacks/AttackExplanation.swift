@@ -17,7 +17,7 @@ package struct AttackExplanation: Sendable {
   struct ReplayedStep {
     let command: Command
     /// The simulation's step before the command.
-    let start: Int
+    let startStep: Int
     let events: [TraceEvent]
     let hadImminentMessage: Bool
   }
@@ -27,32 +27,34 @@ package struct AttackExplanation: Sendable {
     var world: World = start
     world.use(.ideal)
     let steps: [ReplayedStep] = attack.commands.map { command in
-      let (before, isBusy): (Int, Bool) = (world.step, world.hasImminentMessage)
+      let (startStep, isBusy): (Int, Bool) = (world.step, world.hasImminentMessage)
       let events: [TraceEvent] = (try? world.perform(command)) ?? []
       return ReplayedStep(
-        command: command, start: before, events: events, hadImminentMessage: isBusy)
+        command: command, startStep: startStep, events: events, hadImminentMessage: isBusy)
     }
     let unreported: [Violation] = world.violations(of: .linearizable).filter {
       !world.violations.contains($0) && !start.violations(of: .linearizable).contains($0)
     }
     let violation: Violation? = (unreported + world.violations.dropFirst(start.violations.count))
-      .last(where: attack.goal.asks)
+      .last(where: attack.goal.matches)
     let writer: AttackSentences = AttackSentences(
-      world: world, contested: violation?.sequence ?? attack.goal.sequence,
+      world: world, attackedSequence: violation?.sequence ?? attack.goal.sequence,
       allEvents: steps.flatMap(\.events))
     var clauses: [(text: String, command: Int, offset: Int)] = []
     let (last, lastOffset): (Int, Int) = (
-      steps.count - 1, max(world.step - steps[steps.count - 1].start, 1)
+      steps.count - 1, max(world.step - steps[steps.count - 1].startStep, 1)
     )
     for range in Self.ranges(of: attack.steps) {
       let end: Int = range.upperBound - 1
-      let commands: [ReplayedStep] = range.filter { attack.steps[$0].move != nil }.map { steps[$0] }
+      let commands: [ReplayedStep] = range.filter { attack.steps[$0].moveID != nil }.map {
+        steps[$0]
+      }
       if commands.isEmpty {
         clauses += writer.outcomes(of: steps[end].events).map {
-          ($0.text, end, $0.step - steps[end].start)
+          ($0.text, end, $0.step - steps[end].startStep)
         }
       } else {
-        clauses.append((writer.move(commands), end, 1))
+        clauses.append((writer.describeMove(commands), end, 1))
       }
     }
     let ending: String =
@@ -80,7 +82,7 @@ package struct AttackExplanation: Sendable {
   }
 
   private static func caveat(in world: World) -> String? {
-    guard world.guarantee.isVoid else { return nil }
+    guard world.guarantee.exceedsTolerance else { return nil }
     let byzantine: Int = world.members.replicas.count(where: world.isFaulty)
     return world.settings.protocol.toleratesOnlyCrashes && byzantine > 0
       ? "This run has \(pluralised(byzantine, "Byzantine replica")), but \(world.protocolName) tolerates only crashes."
@@ -95,9 +97,9 @@ package struct AttackExplanation: Sendable {
   private static func ranges(of steps: [Attack.Step]) -> [Range<Int>] {
     var ranges: [Range<Int>] = []
     for (index, step) in steps.enumerated() {
-      if let last = ranges.last, steps[last.lowerBound].move == step.move {
+      if let last = ranges.last, steps[last.lowerBound].moveID == step.moveID {
         ranges[ranges.count - 1] = last.lowerBound..<index + 1
-      } else if ranges.count > 1, steps[index - 1].move == nil,
+      } else if ranges.count > 1, steps[index - 1].moveID == nil,
         steps[ranges[ranges.count - 2].lowerBound] == step
       {
         ranges.removeLast()
@@ -121,12 +123,12 @@ extension Condition {
   }
 
   /// Whether this condition, or a part of it, tests for `violation`.
-  fileprivate func asks(for violation: Violation) -> Bool {
+  fileprivate func matches(_ violation: Violation) -> Bool {
     switch self {
     case .violated(let invariant): invariant == nil || invariant == violation.invariant
-    case .among(_, let inner): inner.asks(for: violation)
-    case .and(let one, let other), .or(let one, let other):
-      one.asks(for: violation) || other.asks(for: violation)
+    case .among(_, let inner): inner.matches(violation)
+    case .and(let lhs, let rhs), .or(let lhs, let rhs):
+      lhs.matches(violation) || rhs.matches(violation)
     default: false
     }
   }

@@ -44,7 +44,9 @@ extension AttackSentences {
         world.settings.primary(of: view) == replica
       else { return nil }
       let proposed: Digest? = events.lazy.compactMap {
-        guard case .observed(.replica(replica), .phase(_, view, contested, let digest, _)) = $0.kind
+        guard
+          case .observed(.replica(replica), .phase(_, view, attackedSequence, let digest, _)) = $0
+            .kind
         else { return nil }
         return digest
       }.first
@@ -62,10 +64,11 @@ extension AttackSentences {
   /// for R1, B for R2`.
   private func equivocations(in events: [TraceEvent]) -> [Outcome] {
     let narrator: Narrator = Narrator(world)
-    let all: [Outcome] = Dictionary(grouping: events, by: \.step).compactMap { step, events in
+    let candidates: [Outcome] = Dictionary(grouping: events, by: \.step).compactMap {
+      step, events in
       narrator.equivocation(in: events).map { ($0[0], step) }
     }
-    return all.min { $0.step < $1.step }.map { [$0] } ?? []
+    return candidates.min { $0.step < $1.step }.map { [$0] } ?? []
   }
 
   /// Returns a clause such as `in view 0, R1, R2 and R3 prepare A at seq 1, and R3 executes it` for
@@ -73,20 +76,20 @@ extension AttackSentences {
   ///
   /// Only correct replicas are listed.
   private func progress(in events: [TraceEvent]) -> [Outcome] {
-    var reached: [(digest: Digest, replica: ReplicaID, isExecuted: Bool, step: Int)] = []
+    var milestones: [(digest: Digest, replica: ReplicaID, isExecuted: Bool, step: Int)] = []
     for event in events {
       guard case .observed(.replica(let replica), let observation) = event.kind,
         !world.isFaulty(replica)
       else { continue }
       switch observation {
-      case .phase(.prepared, _, contested, let digest, _):
-        reached.append((digest, replica, false, event.step))
-      case .executedBatch(contested, let digest):
-        reached.append((digest, replica, true, event.step))
+      case .phase(.prepared, _, attackedSequence, let digest, _):
+        milestones.append((digest, replica, false, event.step))
+      case .executedBatch(attackedSequence, let digest):
+        milestones.append((digest, replica, true, event.step))
       default: break
       }
     }
-    return grouped(reached, by: \.digest).map { digest, steps in
+    return grouped(milestones, by: \.digest).map { digest, steps in
       let executed: [ReplicaID] = steps.filter(\.isExecuted).map(\.replica)
       let prepared: [ReplicaID] = steps.filter { !$0.isExecuted }.map(\.replica)
       let text: String =
@@ -98,7 +101,8 @@ extension AttackSentences {
       // An execution belongs to the view in which its replica last advanced the request.
       let view: View? = allEvents.reversed().lazy.compactMap {
         guard $0.step <= steps[0].step,
-          case .observed(.replica(steps[0].replica), .phase(_, let view, contested, digest, _)) = $0
+          case .observed(
+            .replica(steps[0].replica), .phase(_, let view, attackedSequence, digest, _)) = $0
             .kind
         else { return nil }
         return view
@@ -110,7 +114,7 @@ extension AttackSentences {
   /// Names a request with the attacked sequence number, as in `A at seq 1`.
   private func request(_ digest: Digest) -> String {
     (digest == Batch.null.digest ? "the null request" : formatter.name(of: digest))
-      + (contested.map { " at \($0.label)" } ?? "")
+      + (attackedSequence.map { " at \($0.label)" } ?? "")
   }
 
   /// Joins replica names and a verb into a clause, such as `R1 and R2 prepare`.

@@ -7,7 +7,7 @@ struct AttackSentences {
   /// The state at the end of the attack, in which every proposed request has its label (A, B, …).
   let world: World
   /// The sequence number at which an invariant is violated, or that the goal names.
-  let contested: SequenceNumber?
+  let attackedSequence: SequenceNumber?
   /// The events of the whole attack.
   let allEvents: [TraceEvent]
 
@@ -16,7 +16,7 @@ struct AttackSentences {
   var formatter: EventFormatter { world.formatter }
 
   /// Describes the commands of one move: a fault, a view change or a request.
-  func move(_ steps: [Step]) -> String {
+  func describeMove(_ steps: [Step]) -> String {
     let commands: [Command] = steps.map(\.command)
     if let clause = request(steps) ?? forgeries(commands) { return clause }
     let links: [LinkPattern] = commands.compactMap(\.affectedLinks)
@@ -25,7 +25,7 @@ struct AttackSentences {
       timeouts(in: steps.flatMap(\.events)).map(\.text).joined(separator: ", and ")
         + (steps[0].hadImminentMessage ? " while messages are still in flight" : "")
     case .cut(let first) where first.bothWays:
-      "\(end(first.from)) is cut off from all messages\(scope(first.only))"
+      "\(endpointName(first.from)) is cut off from all messages\(scope(first.only))"
     case .cut: "every \(messages(links)) is lost"
     case .holdLink: "every \(messages(links)) is held back"
     case .heal(let link?): "every held \(messages([link])) is released"
@@ -52,14 +52,16 @@ struct AttackSentences {
   /// lost`.
   private func request(_ steps: [Step]) -> String? {
     var (client, operations): (ClientID?, [Operation]) = (nil, [])
-    var (isToAll, first, loss): (Bool, String, String) = (false, "", "")
+    var (isToAll, deliveryNote, lossNote): (Bool, String, String) = (false, "", "")
     for step in steps {
       switch step.command {
       case .request(let sender, let operation):
         (client, operations) = (sender, operations + [operation])
       case .fire(.client(let sender), _): (client, isToAll) = (sender, true)
-      case .deliver(.described(let link)): first = " (\(end(link.to)) gets it at once)"
-      case .cut(let link): loss = ", but this and all later requests to \(end(link.to)) are lost"
+      case .deliver(.described(let link)):
+        deliveryNote = " (\(endpointName(link.to)) gets it at once)"
+      case .cut(let link):
+        lossNote = ", but this and all later requests to \(endpointName(link.to)) are lost"
       default: return nil
       }
     }
@@ -67,20 +69,22 @@ struct AttackSentences {
     guard operations.count < 2 else {
       return "\(client) sends \(operations.count) requests, one after the other"
     }
-    let sent: Request? = steps.flatMap(\.events).lazy.compactMap { event in
+    let sentRequest: Request? = steps.flatMap(\.events).lazy.compactMap { event in
       if case .send(_, .request(let request), _, _, _) = event.kind { request } else { nil }
     }.first
-    let operation: String = (operations.first ?? sent?.operation).map { " `\($0.text)`" } ?? ""
-    let name: String = sent.flatMap(letter).map { "request \($0)" } ?? "the request\(operation)"
+    let operation: String =
+      (operations.first ?? sentRequest?.operation).map { " `\($0.text)`" } ?? ""
+    let name: String =
+      sentRequest.flatMap(requestLabel).map { "request \($0)" } ?? "the request\(operation)"
     let start: String =
       "\(client) \(operations.isEmpty ? "resends" : "sends") \(name)\(isToAll ? " to all replicas" : "")"
-    return start + first + loss
+    return start + deliveryNote + lossNote
   }
 
   /// Returns the label (A, B, …) of a request that was proposed in a batch of its own.
-  private func letter(of request: Request) -> String? {
+  private func requestLabel(of request: Request) -> String? {
     let digest: Digest = Batch([request]).digest
-    return world.letters.contains(digest) ? formatter.name(of: digest) : nil
+    return world.requestLabels.contains(digest) ? formatter.name(of: digest) : nil
   }
 
   // MARK: Faults
@@ -90,27 +94,29 @@ struct AttackSentences {
   /// An example is `Byzantine R0 sends a PRE-PREPARE for A to R1 and for B to R2 and R3 (view 0,
   /// seq 1)`.
   private func forgeries(_ commands: [Command]) -> String? {
-    var sent: [(kind: Message.Kind, request: String, to: Principal)] = []
-    var (sender, place): (ReplicaID?, String) = (nil, "")
+    var forgedMessages: [(kind: Message.Kind, request: String, to: Principal)] = []
+    var (sender, viewAndSequence): (ReplicaID?, String) = (nil, "")
     for case .forge(let forgery) in commands {
       guard let (kind, view, sequence, digest) = forgery.content.vote else { return nil }
-      sent.append((kind, name(digest), forgery.to))
-      (sender, place) = (forgery.from, "\(formatter.label(view)), \(sequence.label)")
+      forgedMessages.append((kind, name(digest), forgery.to))
+      (sender, viewAndSequence) = (forgery.from, "\(formatter.label(view)), \(sequence.label)")
     }
     guard let sender else { return nil }
-    let parts: [String] = grouped(sent, by: \.kind).map { kind, copies in
+    let parts: [String] = grouped(forgedMessages, by: \.kind).map { kind, copies in
       let targets: [String] = grouped(copies, by: \.request).map { request, copies in
         "for \(request) to \(copies.map(\.to.description).listed())"
       }
       return "a \(kind.rawValue) \(targets.listed())"
     }
     let start: String =
-      sent.count < commands.count ? "withholds its own proposals and sends" : "sends"
-    return "Byzantine \(sender) \(start) \(parts.joined(separator: ", then ")) (\(place))"
+      forgedMessages.count < commands.count ? "withholds its own proposals and sends" : "sends"
+    return "Byzantine \(sender) \(start) \(parts.joined(separator: ", then ")) (\(viewAndSequence))"
   }
 
   private func name(_ digest: DigestName) -> String {
-    world.digest(of: digest).flatMap { world.letters.contains($0) ? formatter.name(of: $0) : nil }
+    world.digest(of: digest).flatMap {
+      world.requestLabels.contains($0) ? formatter.name(of: $0) : nil
+    }
       ?? (digest == .null ? "the null request" : digest.text)
   }
 
@@ -123,12 +129,14 @@ struct AttackSentences {
       + (receivers.isEmpty ? "" : " to \(receivers.listed())")
   }
 
-  private func scope(_ only: MessageFilter) -> String {
-    (only.views.map { " of \(formatter.label($0.lowerBound))" } ?? "")
-      + (only.numbers.map { " for \($0.lowerBound.label)" } ?? "")
+  private func scope(_ filter: MessageFilter) -> String {
+    (filter.views.map { " of \(formatter.label($0.lowerBound))" } ?? "")
+      + (filter.numbers.map { " for \($0.lowerBound.label)" } ?? "")
   }
 
-  private func end(_ principal: Principal?) -> String { principal?.description ?? "every node" }
+  private func endpointName(_ principal: Principal?) -> String {
+    principal?.description ?? "every node"
+  }
 
   /// Groups the elements by key, in order of first appearance.
   func grouped<Element, Key: Equatable>(

@@ -34,18 +34,18 @@ extension AttackSearch {
 extension NeededFaults {
   /// The result in one sentence without a full stop.
   package var summary: String {
-    let (needed, all): (Int, Int) = (faults.count(where: \.isNeeded), faults.count)
-    guard all > 0 else {
+    let (needed, total): (Int, Int) = (faults.count(where: \.isNeeded), faults.count)
+    guard total > 0 else {
       return "`\(condition.text)` becomes true without any fault on this branch"
     }
     let count: String =
-      switch (needed, all) {
+      switch (needed, total) {
       case (0, 1): "does not need the only fault"
       case (1, 1): "needs the only fault"
       case (2, 2): "needs both faults"
-      case (all, _): "needs all \(all) faults"
-      case (0, _): "needs none of the \(all) faults"
-      default: "needs \(needed) of the \(all) faults"
+      case (total, _): "needs all \(total) faults"
+      case (0, _): "needs none of the \(total) faults"
+      default: "needs \(needed) of the \(total) faults"
       }
     return "`\(condition.text)` \(count) on this branch"
   }

@@ -19,33 +19,36 @@ extension EventFormatter {
   ///
   /// Digests are named by this formatter, so that a name means the same in every column.
   package func column(
-    of world: World, foreign: MirroredSimulation.InapplicableCommand?, last count: Int
+    of world: World, inapplicableCommand: MirroredSimulation.InapplicableCommand?, last count: Int
   ) -> ComparedColumn {
     let rows = (0..<world.lastSequence.number).suffix(count).map { index in
       ["\(index + 1)"] + world.machines.map { cell(SequenceNumber(index + 1), $0, in: world) }
     }
     let names = world.machines.map { world.isCrashed($0) ? "\($0) (crashed)" : "\($0)" }
-    let words = world.viewLabels(arrow: ">")
+    let viewLabels = world.viewLabels(arrow: ">")
     let clients = world.clients.compactMap { client -> String? in
       if let request = client.outstanding { return "\(request) is waiting" }
       return client.accepted.map {
-        "\(client.id)/\($0.timestamp.number) returned \(written($0.result))"
+        "\(client.id)/\($0.timestamp.number) returned \(quotedIfNeeded($0.result))"
       }
     }
-    let state =
+    let safetyRemark =
       world.gravestViolation.map { violation in
-        let who = violation.witnesses.map { "\($0.replica) \($0.digest.map(name) ?? "nothing")" }
+        let witnesses = violation.witnesses.map {
+          "\($0.replica) \($0.digest.map(name) ?? "nothing")"
+        }
         return
-          "VIOLATED \(violation.invariant.name) at seq \(violation.sequence.number): \(Self.list(who))"
+          "VIOLATED \(violation.invariant.name) at seq \(violation.sequence.number): \(Self.list(witnesses))"
       } ?? "safe: nothing violated"
-    var remarks: [(kind: ComparedColumn.Remark, text: String)] = [(.safety, state)]
-    if let foreign {
-      remarks.append((.inapplicableCommand, "not in this cluster: \(foreign.command.text)"))
+    var remarks: [(kind: ComparedColumn.Remark, text: String)] = [(.safety, safetyRemark)]
+    if let inapplicableCommand {
+      remarks.append(
+        (.inapplicableCommand, "not in this cluster: \(inapplicableCommand.command.text)"))
     }
     remarks += clients.map { (.client, $0) }
     remarks.append((.guarantee, brief(world.guarantee)))
     let table: TextTable = TextTable(
-      "\(world.protocolName), \(words.leader)", ["seq"] + names, rows: rows,
+      "\(world.protocolName), \(viewLabels.leader)", ["seq"] + names, rows: rows,
       remarks: remarks.map(\.text) + ["messages so far: \(world.copiesSent)"])
     return ComparedColumn(table: table, remarks: remarks)
   }
@@ -53,12 +56,12 @@ extension EventFormatter {
   /// Summarises the faults, as in `1 faulty, 1 tolerated` or `1 Byzantine, 0 tolerated: no
   /// guarantee`.
   private func brief(_ guarantee: Guarantee) -> String {
-    let most = guarantee.faultsTolerated ?? 0
+    let tolerated = guarantee.faultsTolerated ?? 0
     let count =
-      guarantee.countsLiars && guarantee.liars > 0
-      ? "\(guarantee.liars) Byzantine, 0 tolerated"
-      : "\(guarantee.count) faulty, \(most) tolerated"
-    return count + (guarantee.isVoid ? ": " + phrase(guarantee.status) : "")
+      guarantee.countsByzantineSeparately && guarantee.byzantineCount > 0
+      ? "\(guarantee.byzantineCount) Byzantine, 0 tolerated"
+      : "\(guarantee.count) faulty, \(tolerated) tolerated"
+    return count + (guarantee.exceedsTolerance ? ": " + phrase(guarantee.status) : "")
   }
 
   /// Returns a table cell such as `A prepared`, or an empty string before the first phase.

@@ -16,14 +16,15 @@ extension EventFormatter {
   // MARK: Viewstamped Replication
 
   private func viewChanges(among replicas: [ViewstampedReplica], in world: World) -> [TextTable] {
-    let rows = replicas.map { own in
+    let rows = replicas.map { replica in
       [
-        "\(own.id)", own.view.name, world.isCrashed(own.id) ? "crashed" : own.status.word,
-        own.lastNormal.name, "\(own.end.number)", "\(own.executed.number)",
-        own.status == .viewChange ? names(own.callers) : "",
+        "\(replica.id)", replica.view.name,
+        world.isCrashed(replica.id) ? "crashed" : replica.status.name,
+        replica.lastNormalView.name, "\(replica.logEnd.number)", "\(replica.executed.number)",
+        replica.status == .viewChange ? names(replica.viewChangeSenders) : "",
       ]
     }
-    let standing = TextTable(
+    let statusTable = TextTable(
       "View change in VR",
       ["replica", "view", "status", "last normal view", "log end", "executed", "heard from"],
       rows: rows,
@@ -31,7 +32,7 @@ extension EventFormatter {
         "One timeout starts a view change. A replica sends its log to the new primary once it has heard from "
           + "\(pluralised(cluster.prepares, "other replica")) in the new view (VR Revisited, section 4.2)."
       ])
-    return [standing] + replicas.filter { !$0.offers.isEmpty }.map(offers)
+    return [statusTable] + replicas.filter { !$0.doViewChanges.isEmpty }.map(receivedLogsTable)
   }
 
   private func names(_ replicas: ReplicaSet) -> String {
@@ -39,22 +40,22 @@ extension EventFormatter {
   }
 
   /// Returns a table of the logs that a new primary has received, marking the one that it selects.
-  private func offers(at own: ViewstampedReplica) -> TextTable {
-    let choice = own.choice
-    let rows = own.offers.map { offer in
+  private func receivedLogsTable(at replica: ViewstampedReplica) -> TextTable {
+    let choice = replica.bestDoViewChange
+    let rows = replica.doViewChanges.map { offer in
       [
-        "\(offer.replica)", offer.lastNormal.name, "\(offer.log.end.number)",
+        "\(offer.replica)", offer.lastNormalView.name, "\(offer.log.end.number)",
         "\(offer.log.committed.number)", short(offer.log),
         offer.replica == choice?.replica ? "selected" : "",
       ]
     }
     let need = cluster.quorum
-    let isEnough = own.offers.count >= need
+    let hasQuorum = replica.doViewChanges.count >= need
     return TextTable(
-      "Logs received by \(own.id) for view \(own.view.name) (\(own.offers.count) of \(need) needed)",
+      "Logs received by \(replica.id) for view \(replica.view.name) (\(replica.doViewChanges.count) of \(need) needed)",
       ["from", "last normal", "log end", "executed", "log", ""], rows: rows,
       remarks: [
-        isEnough
+        hasQuorum
           ? "The new primary selects the log with the latest normal view, and the longest if several tie (VR Revisited, section 4.2)."
           : "The new primary waits for \(need) logs, so that at least one contains every committed request."
       ])
@@ -63,42 +64,46 @@ extension EventFormatter {
   // MARK: Multi-Paxos
 
   private func elections(among replicas: [PaxosReplica], in world: World) -> [TextTable] {
-    let rows = replicas.map { own in
+    let rows = replicas.map { replica in
       [
-        "\(own.id)", world.isCrashed(own.id) ? "crashed" : own.role.word, own.promised.name,
-        "\(own.leader)", "\(own.executed.number)",
+        "\(replica.id)", world.isCrashed(replica.id) ? "crashed" : replica.role.word,
+        replica.promised.name,
+        "\(replica.leader)", "\(replica.executed.number)",
       ]
     }
-    let standing = TextTable(
+    let statusTable = TextTable(
       "Leader election in Multi-Paxos",
       ["replica", "role", "promised ballot", "follows", "executed"], rows: rows,
       remarks: [
         "Multi-Paxos has no shared view. Each replica follows the owner of the highest ballot "
           + "it has promised (Paxos Made Simple, section 2.2)."
       ])
-    return [standing] + replicas.filter { !$0.promises.isEmpty }.flatMap(promises)
+    return [statusTable] + replicas.filter { !$0.promises.isEmpty }.flatMap(promises)
   }
 
   /// Returns tables of the promises that a candidate has received and, once it leads, the values
   /// that it re-proposes.
-  private func promises(at own: PaxosReplica) -> [TextTable] {
+  private func promises(at replica: PaxosReplica) -> [TextTable] {
     let need = cluster.quorum
-    let rows = own.promises.map { promise in
-      let held = promise.accepted.map {
+    let rows = replica.promises.map { promise in
+      let acceptedValues = promise.accepted.map {
         "\($0.sequence.label) \(name(of: $0.batch.digest)) in ballot \($0.ballot.name)\($0.isChosen ? ", chosen" : "")"
       }
-      return ["\(promise.replica)", held.isEmpty ? "nothing" : held.joined(separator: "; ")]
+      return [
+        "\(promise.replica)",
+        acceptedValues.isEmpty ? "nothing" : acceptedValues.joined(separator: "; "),
+      ]
     }
-    let told = TextTable(
-      "Promises received by \(own.id) for ballot \(own.promised.name) (\(own.promises.count) of \(need) needed)",
+    let promisesTable = TextTable(
+      "Promises received by \(replica.id) for ballot \(replica.promised.name) (\(replica.promises.count) of \(need) needed)",
       ["from", "accepted values"], rows: rows)
-    let numbers = own.promises.flatMap(\.accepted).map(\.sequence)
-    guard own.role == .leader, let first = numbers.min(), let last = numbers.max() else {
-      return [told]
+    let sequences = replica.promises.flatMap(\.accepted).map(\.sequence)
+    guard replica.role == .leader, let first = sequences.min(), let last = sequences.max() else {
+      return [promisesTable]
     }
-    let rank = own.settings.rulesOff.contains(.highestBallotValue) ? "lowest" : "highest"
-    let chosen = (first.number...last.number).map { number in
-      let best = own.report(at: SequenceNumber(number))
+    let rank = replica.settings.rulesOff.contains(.highestBallotValue) ? "lowest" : "highest"
+    let reproposalRows = (first.number...last.number).map { number in
+      let best = replica.entryFromPromises(at: SequenceNumber(number))
       return [
         "\(number)", best.map { name(of: $0.batch.digest) } ?? "no-op",
         best.map {
@@ -106,6 +111,9 @@ extension EventFormatter {
         } ?? "no promise reports a value",
       ]
     }
-    return [told, TextTable("Re-proposed values", ["seq", "value", "reason"], rows: chosen)]
+    return [
+      promisesTable,
+      TextTable("Re-proposed values", ["seq", "value", "reason"], rows: reproposalRows),
+    ]
   }
 }

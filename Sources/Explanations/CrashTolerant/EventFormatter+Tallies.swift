@@ -9,7 +9,7 @@ package import Simulation
 extension EventFormatter {
   package func tallies(of n: SequenceNumber, in world: World) -> [TextTable] {
     // The vote messages of a custom protocol are unknown, so show only message counts.
-    guard world.protocol != nil else { return [spending(in: world)] }
+    guard world.protocol != nil else { return [messageCountTable(in: world)] }
     let rows: [[String]] = world.machines.map { replica in
       let entry: LogEntry = entry(at: n, of: replica, in: world)
       return [
@@ -18,7 +18,7 @@ extension EventFormatter {
         n <= world.lastExecuted(of: replica) ? "yes" : "",
       ]
     }
-    let phases: [String] = Milestone.all(in: `protocol`).map(\.word)
+    let phases: [String] = Milestone.all(in: `protocol`).map(\.name)
     let headings: [String] =
       ["replica", "role", phases[0], `protocol`.voteKind.rawValue] + phases.dropFirst()
     let need = VoteRequirement(.prepares, in: cluster, now: nil)
@@ -26,7 +26,7 @@ extension EventFormatter {
       `protocol` == .paxos
       ? "A value is chosen when \(cluster.quorum) replicas have accepted it in the same ballot "
         + "(Paxos Made Simple, section 2.2)."
-      : "A request is committed when the primary has \(pluralised(need.paper, "PREPARE-OK")) from the backups "
+      : "A request is committed when the primary has \(pluralised(need.standardCount, "PREPARE-OK")) from the backups "
         + "(VR Revisited, section 4.1)."
     return [
       TextTable(
@@ -35,7 +35,7 @@ extension EventFormatter {
           rule,
           "Only the \(terms.primary) counts votes. The other replicas trust its result.",
         ]),
-      spending(in: world),
+      messageCountTable(in: world),
     ]
   }
 
@@ -50,22 +50,23 @@ extension EventFormatter {
 
   private func entry(at n: SequenceNumber, of replica: ReplicaID, in world: World) -> LogEntry {
     func tally(_ have: Int, of need: Int) -> String { "\(min(have, need)) of \(need)" }
-    if let own = world.paxos(replica) {
+    if let paxosReplica = world.paxos(replica) {
       return LogEntry(
-        value: own[n].map { "\(name(of: $0.batch.digest)) in \($0.ballot.name)" } ?? "",
-        votes: own.votes(for: n).map { tally($0.count, of: world.settings.needs.quorum) } ?? "",
-        isDecided: own[n]?.isChosen ?? false)
+        value: paxosReplica[n].map { "\(name(of: $0.batch.digest)) in \($0.ballot.name)" } ?? "",
+        votes: paxosReplica.votes(for: n).map { tally($0.count, of: world.settings.needs.quorum) }
+          ?? "",
+        isDecided: paxosReplica[n]?.isChosen ?? false)
     }
     var entry: LogEntry = LogEntry(isDecided: n <= world.lastExecuted(of: replica))
-    if let own = world.viewstamped(replica), n <= own.end {
-      if n > .zero { entry.value = name(of: own.entries[n.number - 1].digest) }
-      entry.votes = tally(own.holders(of: n), of: world.settings.needs.prepares)
+    if let vrReplica = world.viewstamped(replica), n <= vrReplica.logEnd {
+      if n > .zero { entry.value = name(of: vrReplica.entries[n.number - 1].digest) }
+      entry.votes = tally(vrReplica.acknowledgementCount(for: n), of: world.settings.needs.prepares)
     }
     return entry
   }
 
   /// Returns a table of the number of messages sent so far, by kind.
-  private func spending(in world: World) -> TextTable {
+  private func messageCountTable(in world: World) -> TextTable {
     let kinds = Message.Kind.all(in: `protocol`)
     let counts = kinds.map { kind in
       world.copiesSent(like: LinkPattern(from: nil, to: nil, only: MessageFilter(kind)))

@@ -7,32 +7,33 @@ extension EventFormatter {
   /// Returns lines that state the rule or invariant behind an event, and the values that it was
   /// applied to.
   package func rules(
-    behind traceEvent: TraceEvent, among step: [TraceEvent] = []
+    behind traceEvent: TraceEvent, among stepEvents: [TraceEvent] = []
   ) -> [String] {
     var lines: [String] = []
     if case .violation(let violation) = traceEvent.kind {
       let invariant = violation.invariant
       lines.append(
         "invariant \(invariant.name) (\(invariant.source.phrase)): "
-          + "\(cluster.counted(invariant.sentence))"
+          + "\(cluster.replacingFormulas(in: invariant.statement))"
       )
     }
-    let finding = ruleResult(of: traceEvent.kind)
-    let behind = rule(behind: traceEvent.kind, among: step)
-    if let rule = finding?.rule ?? behind.flatMap({ $0.isOf(`protocol`) ? $0 : nil }) {
-      let place = traceEvent.kind.place
-      let told =
-        finding
-        ?? step.lazy.filter { place == nil || $0.kind.place == place }
+    let result = ruleResult(of: traceEvent.kind)
+    let inferredRule = rule(behind: traceEvent.kind, among: stepEvents)
+    if let rule = result?.rule ?? inferredRule.flatMap({ $0.applies(to: `protocol`) ? $0 : nil }) {
+      let node = traceEvent.kind.participant
+      let matchingResult =
+        result
+        ?? stepEvents.lazy.filter { node == nil || $0.kind.participant == node }
         .compactMap { self.ruleResult(of: $0.kind) }.first { $0.rule == rule }
       let section: String = rule.source(in: `protocol`).phrase
       let sentence: String =
         settings.usesMACs ? rule.sentence(under: settings) : rule.sentence(in: `protocol`)
       lines.append(
-        "rule \(rule.name) (\(section)): \(cluster.counted(sentence)) \(rule.protects.sentence)")
+        "rule \(rule.name) (\(section)): \(cluster.replacingFormulas(in: sentence)) \(rule.protects.sentence)"
+      )
       // Add the rule's result at this node, unless the event's own sentence already contains it.
-      if let reason = told.map(reason), !self.sentence(traceEvent).contains(reason) {
-        lines.append("\(place.map { "at \($0)" } ?? "in this case"): \(reason)")
+      if let reason = matchingResult.map(reason), !self.sentence(traceEvent).contains(reason) {
+        lines.append("\(node.map { "at \($0)" } ?? "in this case"): \(reason)")
       }
     }
     return lines
@@ -40,45 +41,50 @@ extension EventFormatter {
 
   private func ruleResult(of kind: TraceEvent.Kind) -> RuleResult? {
     switch kind {
-    case .receive(_, _, _, _, let finding), .observed(_, .judgedLater(_, let finding)),
-      .observed(_, .held(let finding)), .observed(_, .phase(_, _, _, _, let finding)):
-      finding
+    case .receive(_, _, _, _, let result), .observed(_, .judgedLater(_, let result)),
+      .observed(_, .held(let result)), .observed(_, .phase(_, _, _, _, let result)):
+      result
     default: nil
     }
   }
 
   /// The rule behind an event that carries no rule result of its own.
-  private func rule(behind kind: TraceEvent.Kind, among step: [TraceEvent]) -> Rule? {
+  private func rule(behind kind: TraceEvent.Kind, among stepEvents: [TraceEvent]) -> Rule? {
     switch kind {
     case .send(_, .reply(let reply), _, _, _) where reply.kind != .committed:
       reply.kind == .read ? .readCommitted : .tentativePrepared
-    case .send(_, let message, _, _, _): sending(message.kind, among: step)
+    case .send(_, let message, _, _, _): ruleForSending(message.kind, among: stepEvents)
     case .observed(_, .executed(_, _, _, _, let skipped)): skipped ? .exactlyOnce : .executeInOrder
     case .observed(_, .executedBatch): .executeInOrder
     case .observed(_, .executedTentatively): .tentativePrepared
     case .observed(_, .rolledBack): .rollBack
     case .observed(_, .answeredRead): .readCommitted
     case .observed(_, .accepted):
-      Rule.firstReply.isOf(`protocol`)
+      Rule.firstReply.applies(to: `protocol`)
         ? .firstReply
-        : held([.readQuorum, .tentativeQuorum, .writeQuorum], among: step) ?? .replyQuorum
+        : firstAppliedRule([.readQuorum, .tentativeQuorum, .writeQuorum], among: stepEvents)
+          ?? .replyQuorum
     case .observed(_, .stable): .stableCheckpoint
     case .observed(_, .transferred): .dataDigest
-    case .observed(_, .epoch): held([.stableHandOver, .epochProof], among: step) ?? .epochProof
+    case .observed(_, .epoch):
+      firstAppliedRule([.stableHandOver, .epochProof], among: stepEvents) ?? .epochProof
     case .observed(_, .view(_, let isActive, _)):
       isActive
-        ? held([.newViewQuorum, .newViewComputed], among: step) ?? .newViewComputed
-        : held([.join, .timeout], among: step) ?? .timeout
+        ? firstAppliedRule([.newViewQuorum, .newViewComputed], among: stepEvents)
+          ?? .newViewComputed
+        : firstAppliedRule([.join, .timeout], among: stepEvents) ?? .timeout
     case .timerSet(_, let name, _):
-      held([.newViewTimer, .timerOnRequest, .pendingWaits], among: step, for: name) ?? running(name)
+      firstAppliedRule(
+        [.newViewTimer, .timerOnRequest, .pendingWaits], among: stepEvents, for: name)
+        ?? defaultRule(for: name)
     case .timerFired(_, let name):
-      name == .viewChange ? .timeout : running(name)
+      name == .viewChange ? .timeout : defaultRule(for: name)
     case .timerStopped(_, let name): name == .viewChange ? .timerStops : nil
     default: nil
     }
   }
 
-  private func running(_ name: TimerName) -> Rule {
+  private func defaultRule(for name: TimerName) -> Rule {
     switch name {
     case .viewChange: .timerOnRequest
     case .resend: .resend
@@ -88,22 +94,22 @@ extension EventFormatter {
     }
   }
 
-  private func sending(_ kind: Message.Kind, among step: [TraceEvent]) -> Rule? {
+  private func ruleForSending(_ kind: Message.Kind, among stepEvents: [TraceEvent]) -> Rule? {
     switch kind {
-    case .request: held([.rebroadcast, .relayRequest, .digestReply], among: step)
+    case .request: firstAppliedRule([.rebroadcast, .relayRequest, .digestReply], among: stepEvents)
     case .prePrepare: .assignNumber
     case .prepare where kind.role(in: `protocol`) == .propose: .requestAtPrimary
     case .prepare where kind.role(in: `protocol`) == .elect: .ballotOwner
     case .prepare: .onePrePrepare
     case .commit: kind.role(in: `protocol`) == .vote ? .prepared : .commitTold
-    case .reply: held([.requestFresh], among: step) ?? .executeInOrder
+    case .reply: firstAppliedRule([.requestFresh], among: stepEvents) ?? .executeInOrder
     case .checkpoint: .checkpointInterval
-    case .viewChange: held([.join, .resend, .timeout], among: step) ?? .timeout
+    case .viewChange: firstAppliedRule([.join, .resend, .timeout], among: stepEvents) ?? .timeout
     case .newView: .newViewQuorum
     case .status: .resend
-    case .fetch: held([.bodyHeld], among: step) ?? .stateTransfer
+    case .fetch: firstAppliedRule([.bodyHeld], among: stepEvents) ?? .stateTransfer
     case .data: .dataHeld
-    case .epoch: held([.stableHandOver], among: step) ?? .statusHelps
+    case .epoch: firstAppliedRule([.stableHandOver], among: stepEvents) ?? .statusHelps
     case .prepareOk: .logInOrder
     case .startViewChange: .oneVoiceCalls
     case .doViewChange: .twoExchanges
@@ -115,7 +121,7 @@ extension EventFormatter {
     case .accepted: .promiseKept
     case .nack: .nackTells
     case .catchUp, .learn: .commitOwnBallot
-    case .read: held([.digestReply], among: step) ?? .readQuorum
+    case .read: firstAppliedRule([.digestReply], among: stepEvents) ?? .readQuorum
     case .viewChangeAck: .viewChangeAck
     case .newKey: .keyCurrent
     case .decided: .decisionVouched
@@ -124,12 +130,12 @@ extension EventFormatter {
 
   /// Returns the first of `rules` that has a result among the step's events; nil for timers other
   /// than the view-change timer.
-  private func held(
-    _ rules: [Rule], among step: [TraceEvent], for name: TimerName = .viewChange
+  private func firstAppliedRule(
+    _ rules: [Rule], among stepEvents: [TraceEvent], for name: TimerName = .viewChange
   ) -> Rule? {
     guard name == .viewChange else { return nil }
     return rules.first { rule in
-      step.contains { ruleResult(of: $0.kind)?.rule == rule }
+      stepEvents.contains { ruleResult(of: $0.kind)?.rule == rule }
     }
   }
 }

@@ -9,37 +9,38 @@ extension EventFormatter {
     switch traceEvent.kind {
     case .command(let command): return "command: \(command.text)"
     case .send(_, let message, let from, let to, _):
-      return "\(from) sends \(said(message, by: from)) to \(to)"
-    case .receive(_, let message, let from, let to, let finding):
+      return "\(from) sends \(messageLabel(message, sentBy: from)) to \(to)"
+    case .receive(_, let message, let from, let to, let result):
       return
-        "\(to) \(Self.reception(finding)) \(said(message, by: from)) from \(from): "
-        + "\(sentence(finding))"
+        "\(to) \(Self.receiveVerb(result)) \(messageLabel(message, sentBy: from)) from \(from): "
+        + "\(sentence(result))"
     case .drop(_, let message, let from, let to, let loss):
-      return "\(said(message, by: from)) from \(from) to \(to) is lost: \(reason(loss, from, to))"
+      return
+        "\(messageLabel(message, sentBy: from)) from \(from) to \(to) is lost: \(reason(loss, from, to))"
     case .duplicate(_, let original, let message, let from, let to, _):
       return
-        "\(said(message, by: from)) from \(from) to \(to) is duplicated (a copy of #\(original))"
+        "\(messageLabel(message, sentBy: from)) from \(from) to \(to) is duplicated (a copy of #\(original))"
     case .hold(_, let message, let from, let to):
-      return "\(said(message, by: from)) from \(from) to \(to) is held back"
+      return "\(messageLabel(message, sentBy: from)) from \(from) to \(to) is held back"
     case .release(_, let message, let from, let to, _):
-      return "\(said(message, by: from)) from \(from) to \(to) is released"
+      return "\(messageLabel(message, sentBy: from)) from \(from) to \(to) is released"
     case .alter(let id, let message, let from, let to, let alteration):
       return "#\(id) from \(from) to \(to) is altered (\(alteration.text)) and now reads "
-        + said(message, by: from)
+        + messageLabel(message, sentBy: from)
     case .observed(let owner, let observation): return sentence(observation, of: owner)
     case .write(let replica, let record):
       return "\(replica) writes \(contents(of: record, at: replica)) to disk"
     case .ofTwin(let kind):
-      let one = TraceEvent(step: traceEvent.step, time: traceEvent.time, kind: kind)
-      return "(second copy) " + sentence(one)
+      let innerEvent = TraceEvent(step: traceEvent.step, time: traceEvent.time, kind: kind)
+      return "(second copy) " + sentence(innerEvent)
     case .timerSet, .timerFired, .timerStopped, .crash, .restart, .fault, .violation:
-      return outcome(traceEvent.kind)
+      return timerOrFaultSentence(traceEvent.kind)
     }
   }
 
   /// Describes a timer event, crash, restart, fault or violation; returns an empty string for other
   /// events.
-  private func outcome(_ kind: TraceEvent.Kind) -> String {
+  private func timerOrFaultSentence(_ kind: TraceEvent.Kind) -> String {
     switch kind {
     case .timerSet(let principal, let timer, let due):
       return "\(principal) sets its \(timer.word) timer to expire at \(seconds(due))"
@@ -59,9 +60,9 @@ extension EventFormatter {
         + "the messages it sent"
     case .fault(.corruptState(let replica)):
       return "a value in \(replica)'s memory is corrupted, so \(replica) counts as faulty"
-    case .fault(.misbehave(let replica, let misconduct)):
-      return sentence(replica, misconduct)
-    case .fault(.twin(let replica, let groups)): return twin(replica, groups)
+    case .fault(.misbehave(let replica, let fault)):
+      return sentence(replica, fault)
+    case .fault(.twin(let replica, let groups)): return twinSentence(replica, groups)
     case .fault(.partition(let groups)):
       let first = Self.list(groups.first?.map(\.description) ?? [])
       return
@@ -69,11 +70,11 @@ extension EventFormatter {
         + "with \(first), and unlisted clients can reach every replica"
     case .fault(.spreadTimers(by: .seconds(0))):
       return "all running view-change timers now expire together, at the latest of their deadlines"
-    case .fault(.spreadTimers(let distance)):
+    case .fault(.spreadTimers(let interval)):
       return
-        "the running view-change timers now expire \(distance.text) apart, in order of replica "
+        "the running view-change timers now expire \(interval.text) apart, in order of replica "
         + "number"
-    case .fault(.misbehaveClient(let client, let how)): return how.sentence(client)
+    case .fault(.misbehaveClient(let client, let clientFault)): return clientFault.sentence(client)
     case .fault(let command): return "now in effect: \(command.text)"
     case .violation(let violation): return sentence(violation)
     case .command, .send, .receive, .drop, .duplicate, .hold, .release, .alter, .observed, .write,
@@ -82,7 +83,7 @@ extension EventFormatter {
     }
   }
 
-  private func twin(_ replica: ReplicaID, _ groups: [[Principal]]) -> String {
+  private func twinSentence(_ replica: ReplicaID, _ groups: [[Principal]]) -> String {
     let start =
       "from now on \(replica) runs as two copies that share one key and follow the protocol"
     guard groups.count == 2 else { return "\(start); both talk to every node" }
@@ -93,13 +94,13 @@ extension EventFormatter {
   }
 
   /// Returns a message's short label, prefixed with its author if another node sends it.
-  private func said(_ message: Message, by sender: Principal) -> String {
+  private func messageLabel(_ message: Message, sentBy sender: Principal) -> String {
     message.author == sender ? short(message) : "\(message.author)'s \(short(message))"
   }
 
   /// The verb for what a node does with a message that arrives.
-  private static func reception(_ finding: RuleResult) -> String {
-    switch finding.verdict {
+  private static func receiveVerb(_ result: RuleResult) -> String {
+    switch result.verdict {
     case .refused: "rejects"
     case .nothingNew: "ignores"
     case .accepted, .kept, .notYet: "receives"
@@ -107,10 +108,10 @@ extension EventFormatter {
   }
 
   /// The verdict in brackets, such as ` (rejected)`; empty if the verdict is acceptance.
-  func verdictNote(_ finding: RuleResult) -> String {
+  func verdictNote(_ result: RuleResult) -> String {
     // A rollback that proves unnecessary gets no note, because its verdict would wrongly suggest a
     // wait.
-    finding.verdict == .accepted || finding.rule == .rollBack ? "" : " (\(finding.verdict.label))"
+    result.verdict == .accepted || result.rule == .rollBack ? "" : " (\(result.verdict.label))"
   }
 
   /// Returns a clause that explains why a message was lost.

@@ -5,20 +5,20 @@ internal import Simulation
 extension EventFormatter {
   /// Announces a new fault, as in `from now on R0 withholds every COMMIT (withhold), towards R1 and
   /// R2`.
-  func sentence(_ replica: ReplicaID, _ misconduct: FaultSpecification) -> String {
-    "from now on \(replica) \(behaviour(misconduct))"
+  func sentence(_ replica: ReplicaID, _ fault: FaultSpecification) -> String {
+    "from now on \(replica) \(behaviour(fault))"
   }
 
   /// Describes a fault and its targets without naming the faulty replica, as in `withholds every
   /// COMMIT (withhold)`.
-  func behaviour(_ misconduct: FaultSpecification) -> String {
-    var sentence: String = "\(faultDescription(misconduct)) (\(misconduct.kind.word))"
-    let target = misconduct.target
+  func behaviour(_ fault: FaultSpecification) -> String {
+    var sentence: String = "\(faultDescription(fault)) (\(fault.kind.keyword))"
+    let target = fault.target
     if let recipients = target.recipients {
       sentence += ", towards \(Self.list(recipients.map(\.description)))"
     }
-    if let numbers = target.numbers {
-      sentence += ", at " + Self.span(numbers.lowerBound.label, numbers.upperBound.label)
+    if let sequences = target.numbers {
+      sentence += ", at " + Self.span(sequences.lowerBound.label, sequences.upperBound.label)
     }
     if let views = target.views {
       sentence += ", in " + Self.span(label(views.lowerBound), label(views.upperBound))
@@ -27,8 +27,8 @@ extension EventFormatter {
   }
 
   /// Describes what the faulty replica does, with the fault's parameter.
-  private func faultDescription(_ misconduct: FaultSpecification) -> String {
-    switch (misconduct.kind, misconduct.parameter) {
+  private func faultDescription(_ fault: FaultSpecification) -> String {
+    switch (fault.kind, fault.parameter) {
     case (.withhold, .message(let kind)): "withholds every \(kind.rawValue)"
     case (.censor, .client(let client)):
       "proposes the null request in place of every request from \(client)"
@@ -52,9 +52,9 @@ extension EventFormatter {
     case (.thinNewView, .word("other")):
       "sends a NEW-VIEW that includes a VIEW-CHANGE for a different view"
     case (.thinNewView, _):
-      "sends a NEW-VIEW with only \(cluster.isOfPaper ? "2f = " : "")\(cluster.prepares) "
+      "sends a NEW-VIEW with only \(cluster.hasMinimumSize ? "2f = " : "")\(cluster.prepares) "
         + "VIEW-CHANGEs"
-    default: misconduct.kind.sentence(under: settings)
+    default: fault.kind.explanation(under: settings)
     }
   }
 

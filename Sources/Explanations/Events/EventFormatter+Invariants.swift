@@ -7,68 +7,70 @@ package import Simulation
 extension EventFormatter {
   /// Describes a violation in a sentence, including the replicas and values that demonstrate it.
   package func sentence(_ violation: Violation) -> String {
-    let violated: String = "\(violation.invariant.name) is violated"
-    let wrong: String = fault(violating: violation.invariant)
+    let headline: String = "\(violation.invariant.name) is violated"
+    let problem: String = violationClause(for: violation.invariant)
     let n = violation.sequence
-    let holdings: String = violation.witnesses.map { (witness: Violation.Witness) -> String in
+    let witnessDigests: String = violation.witnesses.map { (witness: Violation.Witness) -> String in
       "\(witness.replica) has \(witness.digest.map(name(of:)) ?? "nothing")"
     }.joined(separator: ", ")
     let request = violation.request.map(\.description) ?? "a request"
-    let first = violation.witnesses.first
+    let firstWitness = violation.witnesses.first
     switch violation.invariant {
     case .preparedUnique, .committedMeansPrepared, .committedSurvives, .heldOnce,
       .decidedMeansHeld, .decidedSurvives:
-      let only = violation.invariant == .decidedMeansHeld ? "only " : ""
-      return "\(violated) at \(n.label) in \(label(violation.view)): \(wrong) (\(only)\(holdings))"
-    case .restartConsistent:
-      let place: String = n > .zero ? " at \(n.label)" : ""
+      let onlyPrefix = violation.invariant == .decidedMeansHeld ? "only " : ""
       return
-        "\(violated)\(place) in \(label(violation.view)): after a restart, "
+        "\(headline) at \(n.label) in \(label(violation.view)): \(problem) (\(onlyPrefix)\(witnessDigests))"
+    case .restartConsistent:
+      let sequenceSuffix: String = n > .zero ? " at \(n.label)" : ""
+      return
+        "\(headline)\(sequenceSuffix) in \(label(violation.view)): after a restart, "
         + "\(contradiction(violation))"
     case .checkpointsEqual, .agreement:
-      return "\(violated) at \(n.label): \(wrong) (\(holdings))"
+      return "\(headline) at \(n.label): \(problem) (\(witnessDigests))"
     case .stableHeld:
-      let digest = first?.digest.map { " \(name(of: $0))" } ?? ""
+      let digest = firstWitness?.digest.map { " \(name(of: $0))" } ?? ""
       let holders = violation.witnesses.dropFirst().map(\.replica)
-      let replica: String = first.map(\.replica.description) ?? "a replica"
+      let replica: String = firstWitness.map(\.replica.description) ?? "a replica"
       let others: String =
         holders.isEmpty
         ? "no other correct replica took it" : "only \(Self.list(holders)) also took it"
       return
-        "\(violated) at \(n.label): \(replica) treats the checkpoint\(digest) as stable, but "
-        + "\(others) (f + 1 = \(cluster.weak) correct replicas needed)"
+        "\(headline) at \(n.label): \(replica) treats the checkpoint\(digest) as stable, but "
+        + "\(others) (f + 1 = \(cluster.weakQuorum) correct replicas needed)"
     case .oneResult:
-      let results: String = violation.witnesses.map(executed).joined(separator: ", ")
-      return "\(violated) for \(request): \(wrong) (\(results))"
+      let results: String = violation.witnesses.map(executionClause).joined(separator: ", ")
+      return "\(headline) for \(request): \(problem) (\(results))"
     case .exactlyOnce:
-      let replica = first.map(\.replica.description) ?? "a replica"
-      let places = violation.witnesses.map { witness in
-        "\((witness.sequence ?? n).label)\(witness.result.map { " with result \(written($0))" } ?? "")"
+      let replica = firstWitness.map(\.replica.description) ?? "a replica"
+      let occurrences = violation.witnesses.map { witness in
+        "\((witness.sequence ?? n).label)\(witness.result.map { " with result \(quotedIfNeeded($0))" } ?? "")"
       }
-      return "\(violated): \(replica) executed \(request) twice, at \(Self.list(places))"
+      return "\(headline): \(replica) executed \(request) twice, at \(Self.list(occurrences))"
     case .onlyRequested:
-      let replica = first.map(\.replica.description) ?? "a replica"
+      let replica = firstWitness.map(\.replica.description) ?? "a replica"
       let client = violation.request?.client.description ?? "the client"
       return
-        "\(violated): \(replica) executed \(request) at \(n.label), but \(client) never sent that "
+        "\(headline): \(replica) executed \(request) at \(n.label), but \(client) never sent that "
         + "request"
     case .withinWindow:
-      let replica = first.map(\.replica.description) ?? "a replica"
+      let replica = firstWitness.map(\.replica.description) ?? "a replica"
       let window = violation.window.map { " (h = \($0.low.number), H = \($0.high.number))" } ?? ""
       return
-        "\(violated): \(replica) accepted or executed \(n.label) outside its watermarks\(window)"
+        "\(headline): \(replica) accepted or executed \(n.label) outside its watermarks\(window)"
     case .clientAgrees:
       let client = violation.request?.client.description ?? "a client"
-      let accepted = violation.accepted.map(written) ?? "a result"
+      let accepted = violation.accepted.map(quotedIfNeeded) ?? "a result"
       return
-        "\(violated): \(client) accepted \(accepted) for \(request), but \(executions(against: violation))"
+        "\(headline): \(client) accepted \(accepted) for \(request), but \(executions(against: violation))"
     case .linearizable:
       let client: String = violation.request?.client.description ?? "a client"
-      let accepted: String = violation.accepted.map(written) ?? "a result"
+      let accepted: String = violation.accepted.map(quotedIfNeeded) ?? "a result"
       let operation: String = violation.operation.map { " (\($0))" } ?? ""
-      let earlier: String = violation.predecessor.map { ", sent after \(completion(of: $0))" } ?? ""
+      let predecessorNote: String =
+        violation.predecessor.map { ", sent after \(completion(of: $0))" } ?? ""
       return
-        "\(violated): \(client) accepted \(accepted) for \(request)\(operation)\(earlier); "
+        "\(headline): \(client) accepted \(accepted) for \(request)\(operation)\(predecessorNote); "
         + "no order of the operations explains this"
     }
   }
@@ -79,7 +81,7 @@ extension EventFormatter {
   private func completion(of call: Violation.Call) -> String {
     switch call.operation {
     case .put, .delete: "\(call.request) (\(call.operation)) had completed"
-    default: "\(call.request) (\(call.operation)) had returned \(written(call.result))"
+    default: "\(call.request) (\(call.operation)) had returned \(quotedIfNeeded(call.result))"
     }
   }
 
@@ -88,11 +90,12 @@ extension EventFormatter {
   private func executions(against violation: Violation) -> String {
     guard let first = violation.witnesses.first else { return "no correct replica has executed it" }
     guard first.isTentative, first.result == violation.accepted else {
-      return Self.list(violation.witnesses.map(executed))
+      return Self.list(violation.witnesses.map(executionClause))
     }
-    let places: [String] = Set(violation.witnesses.compactMap(\.sequence)).sorted().map(\.label)
-    return "it was executed only tentatively, at \(Self.list(places)), where "
-      + (places.count == 1 ? "another batch has committed" : "other batches have committed")
+    let sequenceLabels: [String] = Set(violation.witnesses.compactMap(\.sequence)).sorted().map(
+      \.label)
+    return "it was executed only tentatively, at \(Self.list(sequenceLabels)), where "
+      + (sequenceLabels.count == 1 ? "another batch has committed" : "other batches have committed")
   }
 
   /// Describes the results that the linearizability checker has skipped, as in `key x is no longer
@@ -102,7 +105,7 @@ extension EventFormatter {
     if let key = backlog.abandonedKeys.first {
       let count: Int = backlog.abandonedKeys.count
       parts.append(
-        "\(count == 1 ? "key \(written(key)) is" : "\(count) keys are") no longer checked")
+        "\(count == 1 ? "key \(quotedIfNeeded(key)) is" : "\(count) keys are") no longer checked")
     }
     if backlog.deferredResults > 0 {
       let count: Int = backlog.deferredResults
@@ -112,26 +115,26 @@ extension EventFormatter {
   }
 
   /// Describes one replica's execution, as in `R1 executed it at seq 2 with result ab`.
-  private func executed(_ witness: Violation.Witness) -> String {
-    let place = witness.sequence.map { " at \($0.label)" } ?? ""
-    let result = witness.result.map { " with result \(written($0))" } ?? ""
+  private func executionClause(_ witness: Violation.Witness) -> String {
+    let sequenceSuffix = witness.sequence.map { " at \($0.label)" } ?? ""
+    let result = witness.result.map { " with result \(quotedIfNeeded($0))" } ?? ""
     return
-      "\(witness.replica) executed it\(witness.isTentative ? " tentatively" : "")\(place)\(result)"
+      "\(witness.replica) executed it\(witness.isTentative ? " tentatively" : "")\(sequenceSuffix)\(result)"
   }
 
   /// Describes the faults and the remaining guarantee, as in `2 faulty, 1 tolerated: no guarantee
   /// (R0 equivocates, R3 is silent)`.
   package func sentence(_ guarantee: Guarantee) -> String {
-    let whose = guarantee.faults.map(clause).joined(separator: ", ")
+    let faultList = guarantee.faults.map(clause).joined(separator: ", ")
     guard let tolerated = guarantee.faultsTolerated else {
-      return "\(guarantee.count) faulty" + (whose.isEmpty ? "" : " (\(whose))")
+      return "\(guarantee.count) faulty" + (faultList.isEmpty ? "" : " (\(faultList))")
     }
     let count =
-      guarantee.countsLiars
-      ? "\(guarantee.crashes) crashed (\(tolerated) tolerated), \(guarantee.liars) "
+      guarantee.countsByzantineSeparately
+      ? "\(guarantee.crashCount) crashed (\(tolerated) tolerated), \(guarantee.byzantineCount) "
         + "Byzantine (0 tolerated)"
       : "\(guarantee.count) faulty, \(tolerated) tolerated"
-    return guarantee.faults.isEmpty ? count : "\(count): \(phrase(guarantee.status)) (\(whose))"
+    return guarantee.faults.isEmpty ? count : "\(count): \(phrase(guarantee.status)) (\(faultList))"
   }
 
   func phrase(_ status: Guarantee.Status) -> String {
@@ -139,42 +142,44 @@ extension EventFormatter {
     case .holds: "the guarantee holds"
     case .mayStall: "safe, but may stall"
     case .noProgress: "safe, but no progress"
-    case .void: "no guarantee"
+    case .noGuarantee: "no guarantee"
     }
   }
 
   private func clause(_ fault: Guarantee.Fault) -> String {
-    let down = fault.isCrashed ? "has crashed" : fault.isRecovering ? "is recovering" : nil
-    let acts = fault.misbehaviours.map(verb) + (fault.hasTwin ? ["runs as two copies"] : [])
-    let past =
-      fault.isForGood && acts.isEmpty
+    let crashPhrase = fault.isCrashed ? "has crashed" : fault.isRecovering ? "is recovering" : nil
+    let behaviourPhrases =
+      fault.behaviours.map(verb) + (fault.hasTwin ? ["runs as two copies"] : [])
+    let pastFaultPhrase =
+      fault.isPermanent && behaviourPhrases.isEmpty
       ? fault.hasForgotten ? "has lost its state" : "misbehaved earlier" : nil
-    let words = acts + [past, down].compactMap { $0 }
+    let words = behaviourPhrases + [pastFaultPhrase, crashPhrase].compactMap { $0 }
     return "\(fault.replica) \(words.joined(separator: " and "))"
   }
 
   /// Returns a verb phrase for a Byzantine behaviour, such as `is silent`.
-  func verb(_ order: ActiveFault.Behaviour) -> String {
-    switch order {
+  func verb(_ behaviour: ActiveFault.Behaviour) -> String {
+    switch behaviour {
     case .silence: "is silent"
     case .equivocation(let plan): plan.partner.map { "colludes with \($0)" } ?? "equivocates"
-    case .misconduct(let misconduct): misconduct.kind.title(under: settings)
+    case .misconduct(let specification): specification.kind.title(under: settings)
     }
   }
 
   /// The number of correct replicas that must prepare a request before it commits, as text.
   ///
   /// The text has the form `f + 1 = 2`, or is only the number if that differs from f + 1.
-  private var blocking: String {
-    cluster.blocking == cluster.weak ? "f + 1 = \(cluster.weak)" : "\(cluster.blocking)"
+  private var requiredPreparersText: String {
+    cluster.blockingSetSize == cluster.weakQuorum
+      ? "f + 1 = \(cluster.weakQuorum)" : "\(cluster.blockingSetSize)"
   }
 
   /// A clause that describes a violation of the invariant.
-  private func fault(violating invariant: Invariant) -> String {
+  private func violationClause(for invariant: Invariant) -> String {
     switch invariant {
     case .preparedUnique: "correct replicas prepared different requests in the same view"
     case .committedMeansPrepared:
-      "a request was committed before \(blocking) correct replicas prepared it"
+      "a request was committed before \(requiredPreparersText) correct replicas prepared it"
     case .committedSurvives: "a new view lost a committed request"
     case .agreement: "correct replicas executed different requests"
     case .oneResult: "correct replicas got different results for the same request"
@@ -182,7 +187,7 @@ extension EventFormatter {
     case .onlyRequested: "a correct replica executed a request that no client sent"
     case .checkpointsEqual: "correct replicas took different checkpoints"
     case .stableHeld:
-      "a checkpoint became stable before f + 1 = \(cluster.weak) correct replicas took it"
+      "a checkpoint became stable before f + 1 = \(cluster.weakQuorum) correct replicas took it"
     case .withinWindow: "a correct replica used a sequence number outside its watermarks"
     case .clientAgrees: "a client accepted a result that no correct replica computed"
     case .restartConsistent: "a restarted replica contradicted its earlier messages"

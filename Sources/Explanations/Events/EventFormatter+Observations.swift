@@ -27,15 +27,15 @@ extension EventFormatter {
   /// Returns the fields that follow the node's name in an observation's plain trace line.
   func plainFields(_ observation: Observation, of owner: Principal) -> [String] {
     switch observation {
-    case .judged(let finding), .held(let finding): plain(finding)
-    case .judgedLater(let message, let finding):
-      ["\(traceLabel(message)) of \(message.author)"] + plain(finding)
-    case .phase(let phase, let view, let n, let digest, let finding):
-      ["\(phase.word) \(view) \(n) \(name(of: digest))"] + plain(finding)
+    case .judged(let ruleResult), .held(let ruleResult): plain(ruleResult)
+    case .judgedLater(let message, let ruleResult):
+      ["\(traceLabel(message)) of \(message.author)"] + plain(ruleResult)
+    case .phase(let phase, let view, let n, let digest, let ruleResult):
+      ["\(phase.word) \(view) \(n) \(name(of: digest))"] + plain(ruleResult)
     case .executed(let n, let index, let request, let result, let skipped):
       [
         "\(n) \(index)", "\(request) \(request.operation.text)",
-        skipped ? "skipped" : "= \(written(result))",
+        skipped ? "skipped" : "= \(quotedIfNeeded(result))",
       ]
     case .executedBatch(let n, let digest), .transferred(let n, let digest):
       ["\(n) \(name(of: digest))"]
@@ -48,7 +48,7 @@ extension EventFormatter {
       ["\(view) \(active ? "active" : "changing")"] + plain(entrance?.selection)
     case .accepted(let timestamp, let result, let replicas):
       [
-        "\(owner)/\(timestamp.number)", "= \(written(result))",
+        "\(owner)/\(timestamp.number)", "= \(quotedIfNeeded(result))",
         "from " + replicas.map(\.description).joined(separator: " "),
       ]
     case .requested(let request): ["\(request)", request.operation.text]
@@ -60,33 +60,35 @@ extension EventFormatter {
     case .executedTentatively(let execution), .rolledBack(let execution):
       ["\(execution.view) \(execution.sequence) \(name(of: execution.batch.digest))"]
         + execution.outcomes.compactMap { outcome in
-          outcome.result.map { "\(outcome.request) = \(written($0))" }
+          outcome.result.map { "\(outcome.request) = \(quotedIfNeeded($0))" }
         }
     case .answeredRead(let request, let result, let n):
-      ["after \(n)", "\(request) \(request.operation.text)", "= \(written(result))"]
+      ["after \(n)", "\(request) \(request.operation.text)", "= \(quotedIfNeeded(result))"]
     }
   }
 
   private func plain(_ selection: Selection?) -> [String] {
     guard let selection else { return [] }
     let rows = selection.rows.map { "\($0.sequence) \(name(of: $0.digest))" }
-    let taken = selection.taken.map { "\($0.sequence) \(name(of: $0.digest))" }
-    return ["min-s \(selection.minS.number)", "max-s \(selection.maxS.number)"] + taken
-      + (selection.believed == nil ? [] : ["O should be {\(rows.joined(separator: ", "))}"])
+    let adoptedRows = selection.reproposals.map { "\($0.sequence) \(name(of: $0.digest))" }
+    return ["min-s \(selection.minS.number)", "max-s \(selection.maxS.number)"] + adoptedRows
+      + (selection.unverifiedPrePrepares == nil
+        ? [] : ["O should be {\(rows.joined(separator: ", "))}"])
   }
 
   /// Describes an observation of a replica or client in a sentence.
   func sentence(_ observation: Observation, of owner: Principal) -> String {
     switch observation {
-    case .judged(let finding), .held(let finding):
-      return "\(owner)\(verdictNote(finding)): \(sentence(finding))"
-    case .judgedLater(let message, let finding):
+    case .judged(let ruleResult), .held(let ruleResult):
+      return "\(owner)\(verdictNote(ruleResult)): \(sentence(ruleResult))"
+    case .judgedLater(let message, let ruleResult):
       return
         "\(owner) processes \(message.author)'s buffered "
-        + "\(short(message))\(verdictNote(finding)): \(sentence(finding))"
-    case .phase(let phase, let view, let n, let digest, let finding):
-      let place = "\(owner) has \(phase.word) \(name(of: digest)) at \(n.label) in \(label(view))"
-      return "\(place): \(reason(for: phase, finding))"
+        + "\(short(message))\(verdictNote(ruleResult)): \(sentence(ruleResult))"
+    case .phase(let phase, let view, let n, let digest, let ruleResult):
+      let headline =
+        "\(owner) has \(phase.word) \(name(of: digest)) at \(n.label) in \(label(view))"
+      return "\(headline): \(reason(for: phase, ruleResult))"
     case .executed(let n, _, let request, let result, false) where settings.executesTentatively:
       // The request may have run already, when it prepared.
       return
@@ -107,7 +109,7 @@ extension EventFormatter {
       return "\(owner) installs the state of the checkpoint at \(n.label)"
     case .view(let view, let active, let entrance):
       return active
-        ? "\(owner) \(terms.enters) \(label(view))\(taken(entrance?.selection))"
+        ? "\(owner) \(terms.enters) \(label(view))\(reproposalClause(entrance?.selection))"
         : "\(owner) \(terms.startsViewChange) \(label(view))"
     case .accepted(let timestamp, let result, let replicas):
       return
@@ -147,8 +149,8 @@ extension EventFormatter {
 
   /// Returns the sentence for a phase's rule result, without the ending that repeats the phase's
   /// name.
-  private func reason(for phase: Phase, _ finding: RuleResult) -> String {
-    let sentence: String = sentence(finding)
+  private func reason(for phase: Phase, _ ruleResult: RuleResult) -> String {
+    let sentence: String = sentence(ruleResult)
     let endings: [String] = [", so the request is \(phase.word)", ": \(phase.word)"]
     guard let end = endings.first(where: { sentence.hasSuffix($0) }) else { return sentence }
     return String(sentence.dropLast(end.count))
@@ -156,19 +158,25 @@ extension EventFormatter {
 
   /// Returns a clause that lists the requests that a new view re-proposes; empty if `selection` is
   /// nil.
-  private func taken(_ selection: Selection?) -> String {
+  private func reproposalClause(_ selection: Selection?) -> String {
     guard let selection else { return "" }
-    var rows = selection.taken.prefix(20).map { "\($0.sequence.label) \(name(of: $0.digest))" }
-    let more = selection.taken.count + selection.omitted - rows.count
-    if more > 0 { rows.append("and \(more) more") }
-    let kept: String = rows.isEmpty ? "nothing" : rows.joined(separator: ", ")
+    var rows = selection.reproposals.prefix(20).map {
+      "\($0.sequence.label) \(name(of: $0.digest))"
+    }
+    let unlistedCount = selection.reproposals.count + selection.omittedRowCount - rows.count
+    if unlistedCount > 0 { rows.append("and \(unlistedCount) more") }
+    let reproposed: String = rows.isEmpty ? "nothing" : rows.joined(separator: ", ")
     let omitted: String =
-      selection.omitted > 0 ? "; the NEW-VIEW omits \(selection.omitted) of them" : ""
-    let right = selection.rows.prefix(20).map { "\($0.sequence.label) \(name(of: $0.digest))" }
-    let expected: String = right.isEmpty ? "nothing" : right.joined(separator: ", ")
-    let wrong: String =
-      selection.believed == nil ? "" : ". A correct NEW-VIEW would re-propose \(expected)"
+      selection.omittedRowCount > 0
+      ? "; the NEW-VIEW omits \(selection.omittedRowCount) of them" : ""
+    let expectedRows = selection.rows.prefix(20).map {
+      "\($0.sequence.label) \(name(of: $0.digest))"
+    }
+    let expected: String = expectedRows.isEmpty ? "nothing" : expectedRows.joined(separator: ", ")
+    let mismatchNote: String =
+      selection.unverifiedPrePrepares == nil
+      ? "" : ". A correct NEW-VIEW would re-propose \(expected)"
     let span: String = "min-s = \(selection.minS.number), max-s = \(selection.maxS.number)"
-    return ", which re-proposes \(kept) (\(span))\(omitted)\(wrong)"
+    return ", which re-proposes \(reproposed) (\(span))\(omitted)\(mismatchNote)"
   }
 }

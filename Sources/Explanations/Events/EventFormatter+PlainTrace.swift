@@ -7,14 +7,14 @@ extension EventFormatter {
   /// details.
   package func plain(_ traceEvent: TraceEvent) -> String {
     let kind = plainKind(traceEvent.kind)
-    let (who, rest) = plainFields(traceEvent.kind)
+    let (nodes, details) = plainFields(traceEvent.kind)
     let time = Self.decimal(traceEvent.time.microseconds, atLeast: 3)
     let decimals = time.split(separator: ".").last?.count ?? 3
     let line = [
       "\(traceEvent.step)".leftPadded(5), time.leftPadded(decimals + 5) + "".padded(6 - decimals),
-      kind.padded(9), who.padded(11),
+      kind.padded(9), nodes.padded(11),
     ]
-    let text = (line + rest).joined(separator: "  ")
+    let text = (line + details).joined(separator: "  ")
     return String(text.reversed().drop { $0 == " " }.reversed())
   }
 
@@ -41,24 +41,30 @@ extension EventFormatter {
   }
 
   /// Returns the nodes involved in an event, and the remaining fields of its trace line.
-  private func plainFields(_ kind: TraceEvent.Kind) -> (who: String, rest: [String]) {
+  private func plainFields(_ kind: TraceEvent.Kind) -> (nodes: String, details: [String]) {
     switch kind {
     case .command(let command), .fault(let command): ("-", [command.text])
     case .send(let id, let message, let from, let to, let arrives):
-      ("\(from) -> \(to)", [traced(id, message, from)] + (arrives.map { [Self.due($0)] } ?? []))
-    case .receive(let id, let message, let from, let to, let finding):
-      ("\(to) <- \(from)", [traced(id, message, from)] + plain(finding))
+      (
+        "\(from) -> \(to)",
+        [traceLabelWithID(id, message, from)] + (arrives.map { [Self.due($0)] } ?? [])
+      )
+    case .receive(let id, let message, let from, let to, let result):
+      ("\(to) <- \(from)", [traceLabelWithID(id, message, from)] + plain(result))
     case .drop(let id, let message, let from, let to, let loss):
-      ("\(from) -> \(to)", [traced(id, message, from), loss.rawValue])
+      ("\(from) -> \(to)", [traceLabelWithID(id, message, from), loss.rawValue])
     case .duplicate(let id, let original, let message, let from, let to, let arrives):
-      ("\(from) -> \(to)", [traced(id, message, from), "of #\(original)", Self.due(arrives)])
+      (
+        "\(from) -> \(to)",
+        [traceLabelWithID(id, message, from), "of #\(original)", Self.due(arrives)]
+      )
     case .hold(let id, let message, let from, let to):
-      ("\(from) -> \(to)", [traced(id, message, from)])
+      ("\(from) -> \(to)", [traceLabelWithID(id, message, from)])
     case .release(let id, let message, let from, let to, let arrives):
-      ("\(from) -> \(to)", [traced(id, message, from), Self.due(arrives)])
+      ("\(from) -> \(to)", [traceLabelWithID(id, message, from), Self.due(arrives)])
     case .alter(let id, let message, let from, let to, let alteration):
-      ("\(from) -> \(to)", [traced(id, message, from), alteration.text])
-    case .ofTwin(let kind): ofTwin(plainFields(kind))
+      ("\(from) -> \(to)", [traceLabelWithID(id, message, from), alteration.text])
+    case .ofTwin(let kind): markedAsTwin(plainFields(kind))
     case .observed(let principal, let observation):
       ("\(principal)", plainFields(observation, of: principal))
     case .timerSet(let principal, let timer, let due):
@@ -72,7 +78,7 @@ extension EventFormatter {
         "-",
         ["\(violation.invariant.name) \(violation.view) \(violation.sequence)"]
           + violation.witnesses.map { witness in
-            let result = witness.result.map { " " + written($0) } ?? ""
+            let result = witness.result.map { " " + quotedIfNeeded($0) } ?? ""
             return "\(witness.replica) \(witness.digest.map(name(of:)) ?? "-")\(result)"
           }
           + (violation.request.map { [$0.description] } ?? [])
@@ -80,18 +86,20 @@ extension EventFormatter {
     }
   }
 
-  private func ofTwin(_ fields: (who: String, rest: [String])) -> (who: String, rest: [String]) {
-    (fields.who, fields.rest + ["second copy"])
+  private func markedAsTwin(_ fields: (nodes: String, details: [String])) -> (
+    nodes: String, details: [String]
+  ) {
+    (fields.nodes, fields.details + ["second copy"])
   }
 
   /// Returns a label such as `#31 PREPARE v0 seq 1 A`, which also names the author if another node
   /// sends the message.
-  package func numbered(_ id: Int, _ message: Message, _ from: Principal) -> String {
+  package func labelWithID(_ id: Int, _ message: Message, _ from: Principal) -> String {
     "#\(id) " + (message.author == from ? "" : "\(message.author)'s ") + short(message)
   }
 
   /// A message as the trace prints it: `#31 PREPARE v0 n1 A`.
-  private func traced(_ id: Int, _ message: Message, _ from: Principal) -> String {
+  private func traceLabelWithID(_ id: Int, _ message: Message, _ from: Principal) -> String {
     "#\(id) \(traceLabel(message))" + (message.author == from ? "" : " of \(message.author)")
   }
 
@@ -108,8 +116,8 @@ extension EventFormatter {
 
   /// Returns two trace fields: the verdict, such as `accepted`, and the rule with its values, such
   /// as `prepare-counts 2 of 2`.
-  func plain(_ finding: RuleResult) -> [String] {
-    [finding.verdict.word, ([finding.rule.name] + plain(finding.values)).joined(separator: " ")]
+  func plain(_ result: RuleResult) -> [String] {
+    [result.verdict.word, ([result.rule.name] + plain(result.values)).joined(separator: " ")]
   }
 
   private func plain(_ values: Values) -> [String] {
@@ -138,8 +146,8 @@ extension EventFormatter {
     case .client: "client=" + (RuleValueFormatter.client(number) ?? "\(number)")
     case .timestamp: "t=\(number)"
     case .lastTimestamp: "last-t=\(number)"
-    case .held: "held=\(self.name(ofDigestNumbered: number))"
-    case .offered: "offered=\(self.name(ofDigestNumbered: number))"
+    case .held: "held=\(self.name(ofDigestWithPrefix: number))"
+    case .offered: "offered=\(self.name(ofDigestWithPrefix: number))"
     case .heldTimestamp: "held=\(number)"
     case .heldView: "held=\(View(number).name)"
     case .duration: "duration=\(TimeLiteral.text(microseconds: number))"

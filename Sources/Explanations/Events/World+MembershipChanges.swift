@@ -6,27 +6,30 @@ extension World {
   /// Describes the effect of a change, as in `replicas 4 -> 5, f 1 -> 1, quorum 3 -> 4`.
   ///
   /// The text warns if the change would be rejected or would leave too many faulty members.
-  package func numbers(after change: MembershipChange) -> String {
+  package func describeEffect(of change: MembershipChange) -> String {
     if let next = pendingMembers {
       return
         "will be rejected: epoch \(next.epoch) is pending until \(next.since.label) is executed"
     }
     let staying = members.replicas.filter { !change.leaving.contains($0) }
-    let next = staying + change.joining.filter { !staying.contains($0) }
-    guard let cluster = Cluster(replicaCount: next.count) else {
-      if next.count > 16 { return "will be rejected: the maximum is 16 members" }
-      return "will be rejected: the minimum is 4 members, and \(next.count) would remain"
+    let nextMembers = staying + change.joining.filter { !staying.contains($0) }
+    guard let cluster = Cluster(replicaCount: nextMembers.count) else {
+      if nextMembers.count > 16 { return "will be rejected: the maximum is 16 members" }
+      return "will be rejected: the minimum is 4 members, and \(nextMembers.count) would remain"
     }
-    let before = members.cluster
-    let (liars, faulty) = (
-      next.count(where: isFaulty), next.count { isFaulty($0) || isCrashed($0) }
+    let currentCluster = members.cluster
+    let (byzantineCount, faultyCount) = (
+      nextMembers.count(where: isFaulty), nextMembers.count { isFaulty($0) || isCrashed($0) }
     )
-    let numbers =
-      "replicas \(before.replicaCount) -> \(cluster.replicaCount), f \(before.faultsTolerated) -> "
-      + "\(cluster.faultsTolerated), quorum \(before.quorum) -> \(cluster.quorum)"
-    guard faulty > cluster.tolerated(liars: liars) else { return numbers }
-    let risk: String = liars > cluster.liarsTolerated ? "no guarantee" : "may stall"
-    return "\(numbers); \(risk) with \(faulty) faulty"
+    let sizeChanges =
+      "replicas \(currentCluster.replicaCount) -> \(cluster.replicaCount), f \(currentCluster.faultsTolerated) -> "
+      + "\(cluster.faultsTolerated), quorum \(currentCluster.quorum) -> \(cluster.quorum)"
+    guard faultyCount > cluster.toleratedFaults(byzantineCount: byzantineCount) else {
+      return sizeChanges
+    }
+    let risk: String =
+      byzantineCount > cluster.byzantineFaultsTolerated ? "no guarantee" : "may stall"
+    return "\(sizeChanges); \(risk) with \(faultyCount) faulty"
   }
 
   /// Returns the change that replaces a member by a running spare, or that lets a non-member

@@ -30,7 +30,7 @@ extension DeliveryFormatter {
   package var hasMACs: Bool { !copy.message.authenticator.isEmpty }
 
   /// The status of the MAC that the recipient of this copy checks; nil if it has none.
-  package var ownMAC: (keyNumber: Int, status: MACEntry.Status)? {
+  package var recipientMAC: (keyNumber: Int, status: MACEntry.Status)? {
     entries(of: copy.message, computesTags: false).first { $0.receiver == copy.to }
       .map { ($0.keyNumber, $0.status) }
   }
@@ -45,7 +45,7 @@ extension DeliveryFormatter {
       world.rulesOff.contains(rule)
       ? "Rule \(rule.name) would reject the message, but is disabled. "
       : "Rule \(rule.name) rejects the message. "
-    let claim: String =
+    let headline: String =
       switch status {
       case .valid: "The MAC for \(copy.to) shows that the message is from \(message.author). "
       case .oldKey: "The MAC for \(copy.to) uses a key that \(copy.to) has replaced. "
@@ -55,10 +55,11 @@ extension DeliveryFormatter {
           "The message claims to come from \(message.author), but its MACs use \($0)'s keys. "
         } ?? "The MAC for \(copy.to) is invalid. "
       }
-    let rest: String =
+    let detail: String =
       status == .valid ? "It proves nothing to anybody else (section 5.2). " : outcome
     return AuthenticatorText(
-      heading: SignatureText(isGood: status == .valid, claim: claim, rest: rest), entries: entries)
+      heading: SignatureText(isValid: status == .valid, headline: headline, detail: detail),
+      entries: entries)
   }
 
   /// The clients' authenticators of the requests inside a PRE-PREPARE.
@@ -66,12 +67,12 @@ extension DeliveryFormatter {
     guard case .prePrepare(_, let batch?) = copy.message else { return [] }
     return batch.requests.filter { !$0.signature.authenticator.isEmpty }.map { request in
       let entries: [MACEntry] = entries(of: .request(request), computesTags: true)
-      let isGood: Bool = entries.contains { $0.receiver == copy.to && $0.status == .valid }
-      let claim: String =
-        "The embedded REQUEST \(request) has \(isGood ? "a valid" : "no valid") MAC for \(copy.to). "
+      let isValid: Bool = entries.contains { $0.receiver == copy.to && $0.status == .valid }
+      let headline: String =
+        "The embedded REQUEST \(request) has \(isValid ? "a valid" : "no valid") MAC for \(copy.to). "
       return AuthenticatorText(
         heading: SignatureText(
-          isGood: isGood, claim: claim, rest: "The authenticator of \(request.client):"),
+          isValid: isValid, headline: headline, detail: "The authenticator of \(request.client):"),
         entries: entries)
     }
   }
@@ -85,13 +86,13 @@ extension DeliveryFormatter {
     let others: [ViewChange] = newView.viewChanges.filter {
       $0.replica != id && $0.replica != newView.replica
     }
-    let doubtful: [ReplicaID] = others.filter { !$0.isAuthentic(for: id) }.map(\.replica)
-    let claim: String =
-      doubtful.isEmpty
+    let unverifiedSenders: [ReplicaID] = others.filter { !$0.isAuthentic(for: id) }.map(\.replica)
+    let headline: String =
+      unverifiedSenders.isEmpty
       ? "Each embedded VIEW-CHANGE of another backup has a valid MAC for \(id)."
-      : "The embedded VIEW-CHANGE of \(EventFormatter.list(doubtful)) has no valid MAC for \(id), "
+      : "The embedded VIEW-CHANGE of \(EventFormatter.list(unverifiedSenders)) has no valid MAC for \(id), "
         + "which must hold that message itself or get VIEW-CHANGE-ACKs for it."
-    return SignatureText(isGood: doubtful.isEmpty, claim: claim, rest: "")
+    return SignatureText(isValid: unverifiedSenders.isEmpty, headline: headline, detail: "")
   }
 
   private func entries(of message: Message, computesTags: Bool) -> [MACEntry] {
@@ -101,7 +102,7 @@ extension DeliveryFormatter {
       }
     }
     if case .reply(let reply) = message {
-      return [entry(message, .client(reply.client), 0, isValid: reply.isOfAuthor)]
+      return [entry(message, .client(reply.client), 0, isValid: reply.isFromClaimedSender)]
     }
     return message.authenticator.receivers.map { id in
       let key: Int = message.authenticator.keyNumber(for: id) ?? 0
@@ -114,17 +115,18 @@ extension DeliveryFormatter {
   ) -> MACEntry {
     MACEntry(
       receiver: receiver, keyNumber: key,
-      status: !isValid ? .invalid : isOld(key, of: message, at: receiver) ? .oldKey : .valid,
+      status: !isValid ? .invalid : isOldKey(key, of: message, at: receiver) ? .oldKey : .valid,
       tag: Self.hexadecimal(tag))
   }
 
   /// Whether the receiver had replaced `key` when the message arrived or, if it has not arrived,
   /// has replaced it by now.
-  private func isOld(_ key: Int, of message: Message, at receiver: Principal) -> Bool {
+  private func isOldKey(_ key: Int, of message: Message, at receiver: Principal) -> Bool {
     // The keys of clients never change.
     guard case .replica = message.author, case .replica(let id) = receiver else { return false }
-    let own: SentCopy? = receiver == copy.to ? copy : sending.copies.first { $0.to == receiver }
-    if case .judged(let result)? = own?.status {
+    let receiverCopy: SentCopy? =
+      receiver == copy.to ? copy : sentMessage.copies.first { $0.to == receiver }
+    if case .judged(let result)? = receiverCopy?.status {
       return result.rule == .keyCurrent && result.verdict == .refused
     }
     return world.pbft(id).map { $0.currentKeyNumber != key } ?? false

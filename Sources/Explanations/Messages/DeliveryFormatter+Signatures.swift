@@ -6,10 +6,10 @@ internal import Simulation
 extension DeliveryFormatter {
   /// A description of one or more signatures, and whether they are valid.
   package struct SignatureText: Sendable {
-    package let isGood: Bool
+    package let isValid: Bool
     /// The main statement, which is highlighted and followed by `detail`.
-    package let claim: String
-    package let rest: String
+    package let headline: String
+    package let detail: String
   }
 
   /// A description of the message's claimed author, its actual signer and the consequence.
@@ -18,18 +18,19 @@ extension DeliveryFormatter {
     let author = message.author
     if isUnsigned {
       return SignatureText(
-        isGood: message.isOfAuthor,
-        claim: message.isOfAuthor
+        isValid: message.isFromClaimedSender,
+        headline: message.isFromClaimedSender
           ? "The message is unsigned. "
-          : "The message is unsigned, and its real sender is \(sending.from). ",
-        rest: "The recipient trusts that it comes from \(author).")
+          : "The message is unsigned, and its real sender is \(sentMessage.from). ",
+        detail: "The recipient trusts that it comes from \(author).")
     }
-    guard !message.isOfAuthor else {
+    guard !message.isFromClaimedSender else {
       return SignatureText(
-        isGood: true, claim: "The message is from \(author) and is signed with \(author)'s key. ",
-        rest: "")
+        isValid: true,
+        headline: "The message is from \(author) and is signed with \(author)'s key. ",
+        detail: "")
     }
-    let refused =
+    let consequence =
       world.rulesOff.contains(.authentic)
       ? ", but rule authentic is disabled" : ", so rule authentic rejects the message"
     let signer =
@@ -39,8 +40,8 @@ extension DeliveryFormatter {
       }
       ?? "it was corrupted and no key verifies it"
     return SignatureText(
-      isGood: false, claim: "The message claims to come from \(author), but \(signer). ",
-      rest: "The signature is not valid for \(author)\(refused). ")
+      isValid: false, headline: "The message claims to come from \(author), but \(signer). ",
+      detail: "The signature is not valid for \(author)\(consequence). ")
   }
 
   /// Whether messages are unsigned, as in crash-tolerant protocols unless the `authentic` rule is
@@ -51,17 +52,17 @@ extension DeliveryFormatter {
 
   /// A sentence saying that the sender relays another node's message; nil if the message is not
   /// relayed.
-  package var relay: String? {
+  package var relayNote: String? {
     let author = copy.message.author
-    guard author != sending.from, copy.message.isOfAuthor else { return nil }
-    if isUnsigned { return "\(sending.from) relays the message." }
+    guard author != sentMessage.from, copy.message.isFromClaimedSender else { return nil }
+    if isUnsigned { return "\(sentMessage.from) relays the message." }
     guard !hasMACs else {
       return copy.message.kind == .request
-        ? "\(sending.from) relays the request with \(author)'s original authenticator."
-        : "\(sending.from) relays the message, but under rule own-words a MAC counts only when "
+        ? "\(sentMessage.from) relays the request with \(author)'s original authenticator."
+        : "\(sentMessage.from) relays the message, but under rule own-words a MAC counts only when "
           + "\(author) itself delivers it."
     }
-    return "\(sending.from) relays the message with \(author)'s original signature."
+    return "\(sentMessage.from) relays the message with \(author)'s original signature."
   }
 
   /// A note on the message's signature or MAC scheme; empty if the message is unsigned.
@@ -105,54 +106,56 @@ extension DeliveryFormatter {
   }
 
   /// A description of the signatures of the embedded messages; nil if there are none.
-  package var carriedSignatures: SignatureText? {
+  package var embeddedSignatures: SignatureText? {
     if world.settings.usesMACs, copy.message.kind == .newView { return embeddedViewChanges }
-    let carried = Self.carried(by: copy.message)
-    guard !carried.isEmpty else { return nil }
-    let wrong = carried.filter { !$0.isOfAuthor }.map(\.name)
-    guard wrong.isEmpty else {
-      let list = wrong.joined(separator: ", ")
+    let embedded = Self.embeddedMessages(in: copy.message)
+    guard !embedded.isEmpty else { return nil }
+    let invalidNames = embedded.filter { !$0.isOfAuthor }.map(\.name)
+    guard invalidNames.isEmpty else {
+      let list = invalidNames.joined(separator: ", ")
       return SignatureText(
-        isGood: false,
-        claim: "These embedded messages have invalid signatures: \(list).", rest: "")
+        isValid: false,
+        headline: "These embedded messages have invalid signatures: \(list).", detail: "")
     }
-    let count = carried.count
-    let told =
+    let count = embedded.count
+    let headline =
       count == 1
-      ? "The embedded \(carried[0].name) has a valid signature."
+      ? "The embedded \(embedded[0].name) has a valid signature."
       : "All \(count) embedded messages have valid signatures."
     return SignatureText(
-      isGood: true, claim: told, rest: "")
+      isValid: true, headline: headline, detail: "")
   }
 
-  private typealias Carried = (name: String, isOfAuthor: Bool)
+  private typealias EmbeddedMessage = (name: String, isOfAuthor: Bool)
 
-  private static func carried(by message: Message) -> [Carried] {
+  private static func embeddedMessages(in message: Message) -> [EmbeddedMessage] {
     switch message {
-    case .prePrepare(_, let batch?): carried(batch)
-    case .decided(let decided): carried(decided.batch)
-    case .viewChange(let change) where change.claims == nil: carried(change)
+    case .prePrepare(_, let batch?): embeddedMessages(batch)
+    case .decided(let decided): embeddedMessages(decided.batch)
+    case .viewChange(let change) where change.claims == nil: embeddedMessages(change)
     case .newView(let newView):
-      newView.viewChanges.map { ("VIEW-CHANGE from \($0.replica)", $0.isOfAuthor) }
-        + newView.viewChanges.flatMap { carried($0) }
-        + newView.prePrepares.map { ("PRE-PREPARE for \($0.sequence.label)", $0.isOfAuthor) }
+      newView.viewChanges.map { ("VIEW-CHANGE from \($0.replica)", $0.isFromClaimedSender) }
+        + newView.viewChanges.flatMap { embeddedMessages($0) }
+        + newView.prePrepares.map {
+          ("PRE-PREPARE for \($0.sequence.label)", $0.isFromClaimedSender)
+        }
     default: []
     }
   }
 
   /// Returns the batch's signed requests; requests with MACs are checked per receiver instead.
-  private static func carried(_ batch: Batch) -> [Carried] {
+  private static func embeddedMessages(_ batch: Batch) -> [EmbeddedMessage] {
     batch.requests.filter(\.signature.authenticator.isEmpty).map {
-      ("REQUEST \($0)", $0.isOfAuthor)
+      ("REQUEST \($0)", $0.isFromClaimedSender)
     }
   }
 
-  private static func carried(_ change: ViewChange) -> [Carried] {
-    change.stable.checkpoints.map { ("CHECKPOINT from \($0.replica)", $0.isOfAuthor) }
+  private static func embeddedMessages(_ change: ViewChange) -> [EmbeddedMessage] {
+    change.stable.checkpoints.map { ("CHECKPOINT from \($0.replica)", $0.isFromClaimedSender) }
       + change.prepared.flatMap { proof in
-        [("PRE-PREPARE for \(proof.sequence.label)", proof.prePrepare.isOfAuthor)]
+        [("PRE-PREPARE for \(proof.sequence.label)", proof.prePrepare.isFromClaimedSender)]
           + proof.prepares.map {
-            ("PREPARE from \($0.replica) for \($0.sequence.label)", $0.isOfAuthor)
+            ("PREPARE from \($0.replica) for \($0.sequence.label)", $0.isFromClaimedSender)
           }
       }
   }

@@ -6,16 +6,16 @@ package import Simulation
 package struct DeliveryFormatter: Sendable {
   let formatter: EventFormatter
   let world: World
-  let sending: SentMessage
+  let sentMessage: SentMessage
   let copy: SentCopy
   /// The recipient of the message, which distinguishes a replica from its twin (second instance).
   let recipient: LinkEndpoint
 
   package init(
-    _ copy: SentCopy, of sending: SentMessage, to recipient: LinkEndpoint, in world: World,
+    _ copy: SentCopy, of sentMessage: SentMessage, to recipient: LinkEndpoint, in world: World,
     _ formatter: EventFormatter
   ) {
-    (self.copy, self.sending, self.recipient) = (copy, sending, recipient)
+    (self.copy, self.sentMessage, self.recipient) = (copy, sentMessage, recipient)
     (self.world, self.formatter) = (world, formatter)
   }
 
@@ -23,23 +23,23 @@ package struct DeliveryFormatter: Sendable {
   package struct VerdictText: Sendable {
     package let ruleResult: RuleResult
     /// The text before the rule's name, such as `R2 rejects the message at 0.21 s under rule`.
-    package let head: String
+    package let prefix: String
     /// The explanation of the rule's result.
     package let reason: String
   }
 
   /// A sentence saying that the message is in flight, held, lost or buffered for a later view;
   /// otherwise nil.
-  package var whereabouts: String? {
+  package var statusSentence: String? {
     switch copy.status {
     case .onItsWay(let due):
-      "The message is in flight from \(sending.from) and arrives at \(due.rounded) s."
-    case .held: "The message from \(sending.from) is held back. Press w to release it."
+      "The message is in flight from \(sentMessage.from) and arrives at \(due.rounded) s."
+    case .held: "The message from \(sentMessage.from) is held back. Press w to release it."
     case .lost(let loss):
-      "\(recipient) never receives the message, which was lost at \(copy.decided?.rounded ?? "") s "
-        + "(\(formatter.reason(loss, sending.from, copy.to)))."
-    case .judged(let finding):
-      finding.rule == .higherViewKept && copy.judgedLater == nil
+      "\(recipient) never receives the message, which was lost at \(copy.finalStatusTime?.rounded ?? "") s "
+        + "(\(formatter.reason(loss, sentMessage.from, copy.to)))."
+    case .judged(let result):
+      result.rule == .higherViewKept && copy.judgedLater == nil
         ? copy.message.view.map {
           "\(recipient) will process the message when it enters view \($0.name)."
         } : nil
@@ -48,12 +48,12 @@ package struct DeliveryFormatter: Sendable {
   }
 
   /// The recipient's verdict on arrival, followed by its later verdict if it buffered the message.
-  package var judgements: [VerdictText] {
-    guard case .judged(let finding) = copy.status else { return [] }
-    let first = judgement(finding, Self.verb(finding.verdict), at: copy.decided)
+  package var verdicts: [VerdictText] {
+    guard case .judged(let result) = copy.status else { return [] }
+    let first = verdictText(result, Self.verb(result.verdict), at: copy.finalStatusTime)
     guard let later = copy.judgedLater else { return [first] }
     let verb = "later \(Self.verb(later.finding.verdict))"
-    return [first, judgement(later.finding, verb, at: later.time)]
+    return [first, verdictText(later.finding, verb, at: later.time)]
   }
 
   /// The outcome if the message arrived immediately, found by delivering it in a copy of the
@@ -66,12 +66,12 @@ package struct DeliveryFormatter: Sendable {
   package var prediction: Prediction? {
     guard copy.status.isPending else { return nil }
     var future = world
-    guard let those = try? future.perform(.deliver(.number(copy.id))) else { return nil }
-    for traceEvent in those {
-      switch traceEvent.kind.ofEither {
-      case .receive(copy.id, _, _, _, let finding):
-        let verb = "would \(Self.infinitive(finding.verdict)) if it arrived now,"
-        return .judged(judgement(finding, verb, at: nil))
+    guard let events = try? future.perform(.deliver(.number(copy.id))) else { return nil }
+    for traceEvent in events {
+      switch traceEvent.kind.unwrappingTwin {
+      case .receive(copy.id, _, _, _, let result):
+        let verb = "would \(Self.infinitive(result.verdict)) if it arrived now,"
+        return .judged(verdictText(result, verb, at: nil))
       case .drop(copy.id, _, let from, let to, let loss):
         return .lost("If it arrived now, it would be lost (\(formatter.reason(loss, from, to))).")
       default: continue
@@ -80,12 +80,13 @@ package struct DeliveryFormatter: Sendable {
     return nil
   }
 
-  private func judgement(_ finding: RuleResult, _ verb: String, at instant: Instant?) -> VerdictText
+  private func verdictText(_ result: RuleResult, _ verb: String, at instant: Instant?)
+    -> VerdictText
   {
-    let when = instant.map { " at \($0.rounded) s" } ?? ""
+    let timeSuffix = instant.map { " at \($0.rounded) s" } ?? ""
     return VerdictText(
-      ruleResult: finding, head: "\(recipient) \(verb)\(when) under rule ",
-      reason: formatter.grounds(of: finding))
+      ruleResult: result, prefix: "\(recipient) \(verb)\(timeSuffix) under rule ",
+      reason: formatter.verdictExplanation(of: result))
   }
 
   fileprivate static func verb(_ verdict: Verdict) -> String {
@@ -117,7 +118,7 @@ extension EventFormatter {
     switch status {
     case .judged(let result):
       "\(recipient) \(DeliveryFormatter.verb(result.verdict)) under rule \(result.rule.name): "
-        + "\(grounds(of: result))."
+        + "\(verdictExplanation(of: result))."
     case .lost(let loss): "The message is lost: \(reason(loss, sender, recipient))."
     case .held: "The message is held back."
     case .onItsWay, .unsent, .own, .gone, .unknown: "The message is in flight."
@@ -125,11 +126,11 @@ extension EventFormatter {
   }
 
   /// Returns the explanation of a rule result, without the leading word for its verdict.
-  fileprivate func grounds(of result: RuleResult) -> String {
+  fileprivate func verdictExplanation(of result: RuleResult) -> String {
     var reason: String = sentence(result)
     for word in [result.verdict.word, result.verdict.label] where reason.hasPrefix(word + ": ") {
       reason.removeFirst(word.count + 2)
     }
-    return reason + (result.isSpareVote ? " (quorum already reached)" : "")
+    return reason + (result.isSurplusVote ? " (quorum already reached)" : "")
   }
 }

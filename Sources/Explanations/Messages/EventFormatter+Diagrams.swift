@@ -54,8 +54,8 @@ extension EventFormatter {
       let request: String = "\(client)/\(timestamp.number)"
       return ["\(request) accepted: \(result)", "\(request) accepted", request]
     case .observed(_, .rolledBack(let undone)):
-      let what: String = "rolls back \(undone.sequence.label)"
-      return ["\(name) \(what) \(self.name(of: undone.batch.digest))", what, "rolls back"]
+      let action: String = "rolls back \(undone.sequence.label)"
+      return ["\(name) \(action) \(self.name(of: undone.batch.digest))", action, "rolls back"]
     case .violation(let violation):
       return ["violated: \(sentence(violation))", "\(violation.invariant.name) violated"]
     default: return [""]

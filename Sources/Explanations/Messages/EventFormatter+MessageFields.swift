@@ -67,7 +67,7 @@ extension EventFormatter {
     case .view, .ballot:
       message.view.map { meaning(of: $0, in: message.kind, under: settings) }
     case .sequence: "the position in the execution order, the same at every replica"
-    case .digest: digested(message.kind)
+    case .digest: digestMeaning(message.kind)
     case .requestDigest: "computed from the requests; it must equal d"
     case .requests: "attached to the signed part; their digest must equal d"
     case .operation: "the operation to execute"
@@ -78,7 +78,7 @@ extension EventFormatter {
       "the digest of the checkpoint's state, including each client's last reply"
     case .checkpoint: "the sequence number of the sender's last stable checkpoint"
     case .checkpoints:
-      "the replicas that signed that checkpoint (\(settings.need(.stable)) needed)"
+      "the replicas that signed that checkpoint (\(settings.voteRequirement(for: .stable)) needed)"
     case .lowWatermark: "the sequence number of the sender's last stable checkpoint"
     case .sender: "the sender named in the message"
     default: nil
@@ -94,7 +94,7 @@ extension EventFormatter {
     }
   }
 
-  private func digested(_ kind: Message.Kind) -> String {
+  private func digestMeaning(_ kind: Message.Kind) -> String {
     switch kind {
     case .prePrepare: "the digest of the requests m"
     case .prepare, .commit: "the digest of the requests in the PRE-PREPARE"
@@ -105,18 +105,20 @@ extension EventFormatter {
   /// Returns the fields in which two messages of the same kind differ, each with its short value in
   /// both messages.
   package func differences(
-    _ one: Message, _ other: Message
+    _ first: Message, _ second: Message
   ) -> [(kind: MessageField.Kind, one: String, other: String)] {
-    var theirs = fields(other)
+    var unmatchedFields = fields(second)
     var rows: [(kind: MessageField.Kind, one: String, other: String)] = []
-    for field in fields(one) {
+    for field in fields(first) {
       // The same kind of field can occur more than once, as in the VIEW-CHANGEs of a NEW-VIEW.
-      let place = theirs.firstIndex { $0.kind == field.kind && $0.isNested == field.isNested }
-      let there = place.map { theirs.remove(at: $0) }
-      if there?.value != field.value {
-        rows.append((field.kind, field.brief, there?.brief ?? "nothing"))
+      let index = unmatchedFields.firstIndex {
+        $0.kind == field.kind && $0.isNested == field.isNested
+      }
+      let counterpart = index.map { unmatchedFields.remove(at: $0) }
+      if counterpart?.value != field.value {
+        rows.append((field.kind, field.brief, counterpart?.brief ?? "nothing"))
       }
     }
-    return rows + theirs.map { ($0.kind, "nothing", $0.brief) }
+    return rows + unmatchedFields.map { ($0.kind, "nothing", $0.brief) }
   }
 }

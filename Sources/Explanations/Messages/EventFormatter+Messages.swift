@@ -53,18 +53,19 @@ extension EventFormatter {
   package func fields(_ message: Message) -> [MessageField] {
     let signer =
       message.signedBy.map(\.description) ?? "nobody"
-    let honest = message.isOfAuthor ? "" : ", but the message names \(message.author) as its sender"
+    let forgeryNote =
+      message.isFromClaimedSender ? "" : ", but the message names \(message.author) as its sender"
     // Protocols without signatures trust the sender's name, so the signer is shown only for a
     // forged message.
-    let isImplicit: Bool = !`protocol`.signsMessages && message.isOfAuthor
-    let proof: MessageField =
+    let omitsSigner: Bool = !`protocol`.signsMessages && message.isFromClaimedSender
+    let authentication: MessageField =
       message.authenticator.isEmpty
-      ? MessageField(.signer, signer + honest) : authenticationField(of: message)
-    return [MessageField(.type, message.kind.rawValue)] + content(message)
-      + [MessageField(.sender, message.author.description)] + (isImplicit ? [] : [proof])
+      ? MessageField(.signer, signer + forgeryNote) : authenticationField(of: message)
+    return [MessageField(.type, message.kind.rawValue)] + contentFields(message)
+      + [MessageField(.sender, message.author.description)] + (omitsSigner ? [] : [authentication])
   }
 
-  private func content(_ message: Message) -> [MessageField] {
+  private func contentFields(_ message: Message) -> [MessageField] {
     switch message {
     case .request(let m):
       [
@@ -73,9 +74,9 @@ extension EventFormatter {
         MessageField(.client, "\(m.client)"), field(.requestDigest, m.digest),
       ]
     case .prePrepare(let m, let batch):
-      vote(m.view, m.sequence, m.digest) + [MessageField(.requests, requests(batch))]
-    case .prepare(let m): vote(m.view, m.sequence, m.digest)
-    case .commit(let m): vote(m.view, m.sequence, m.digest)
+      voteFields(m.view, m.sequence, m.digest) + [MessageField(.requests, requests(batch))]
+    case .prepare(let m): voteFields(m.view, m.sequence, m.digest)
+    case .commit(let m): voteFields(m.view, m.sequence, m.digest)
     case .reply(let m):
       [
         MessageField(`protocol`.hasBallots ? .ballot : .view, m.view.name),
@@ -84,21 +85,21 @@ extension EventFormatter {
       ] + resultFields(of: m)
     case .checkpoint(let m):
       [MessageField(.sequence, "\(m.sequence.number)"), field(.stateDigest, m.digest)]
-    case .viewChange(let m): viewChange(m)
-    case .newView(let m): newView(m)
-    case .status(let m): status(m)
+    case .viewChange(let m): viewChangeFields(m)
+    case .newView(let m): newViewFields(m)
+    case .status(let m): statusFields(m)
     case .fetch(let m):
       [MessageField(.other(nil, "asks for"), short(m.item)), field(.digest, m.item.digest)]
     case .data(let m):
       [
         MessageField(.other(nil, "answers"), short(m.item)),
         field(.other("d", "requested"), m.item.digest),
-      ] + data(m)
+      ] + dataFields(m)
     case .epoch(let m):
-      [MessageField(.other("e", "epoch"), "\(m.number)")] + m.proofs.flatMap(epoch)
+      [MessageField(.other("e", "epoch"), "\(m.number)")] + m.proofs.flatMap(epochFields)
     case .benign(let m): fields(m)
     case .read(let m):
-      content(.request(m.request))
+      contentFields(.request(m.request))
         + (m.wantsFullReplies
           ? [MessageField(.other(nil, "asks for"), "the full result from every replica")] : [])
     case .viewChangeAck(let m):
@@ -117,7 +118,7 @@ extension EventFormatter {
 
   /// Returns the fields of an epoch proof: the members, the sequence number after which they take
   /// over, and the previous members that signed the checkpoint.
-  private func epoch(_ proof: EpochProof) -> [MessageField] {
+  private func epochFields(_ proof: EpochProof) -> [MessageField] {
     let members = proof.members
     let digest = Snapshot.digest(of: proof.service, [members])
     return [
@@ -132,14 +133,14 @@ extension EventFormatter {
     replicas.map(\.description).joined(separator: " ")
   }
 
-  private func vote(_ view: View, _ n: SequenceNumber, _ digest: Digest) -> [MessageField] {
+  private func voteFields(_ view: View, _ n: SequenceNumber, _ digest: Digest) -> [MessageField] {
     [
       MessageField(.view, "\(view.name)"), MessageField(.sequence, "\(n.number)"),
       field(.digest, digest),
     ]
   }
 
-  private func data(_ message: DataMessage) -> [MessageField] {
+  private func dataFields(_ message: DataMessage) -> [MessageField] {
     switch message.content {
     case .batch(let batch):
       [MessageField(.requests, requests(batch)), field(.requestDigest, batch.digest)]

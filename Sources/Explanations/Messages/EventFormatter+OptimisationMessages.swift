@@ -5,7 +5,8 @@ internal import PBFT
 extension EventFormatter {
   /// Formats a reply's result, as in `a`, `digest 3fa2 (tentative)` or `a (read, version 3)`.
   func outcome(of reply: Reply) -> String {
-    let result: String = reply.isDigest ? "digest \(reply.result.prefix(4))" : written(reply.result)
+    let result: String =
+      reply.isDigest ? "digest \(reply.result.prefix(4))" : quotedIfNeeded(reply.result)
     return switch reply.kind {
     case .committed: result
     case .tentative: "\(result) (tentative)"
@@ -62,7 +63,7 @@ extension EventFormatter {
   }
 
   /// Describes which claims in a NEW-VIEW's set *V* justify a proposal in its set *O*.
-  func claimedGround(of proposal: PrePrepare, in message: NewView) -> String {
+  func justificationFromClaims(of proposal: PrePrepare, in message: NewView) -> String {
     func claimants(_ set: KeyPath<Claims, [Claims.Entry]>) -> [ReplicaID] {
       message.viewChanges.filter { viewChange in
         (viewChange.claims?[keyPath: set] ?? []).contains {
@@ -78,8 +79,8 @@ extension EventFormatter {
         ? "the null request fills \(proposal.sequence.label)"
         : "no replica in V claims to have prepared this request"
     }
-    let vouchers: String = prePrepared.isEmpty ? "nobody" : Self.list(prePrepared)
-    return "claimed as prepared by \(Self.list(prepared)), and as pre-prepared by \(vouchers)"
+    let prePreparedBy: String = prePrepared.isEmpty ? "nobody" : Self.list(prePrepared)
+    return "claimed as prepared by \(Self.list(prepared)), and as pre-prepared by \(prePreparedBy)"
   }
 
   /// Returns a field that names the node that made a message's MACs and the replicas whose MAC is
@@ -90,7 +91,7 @@ extension EventFormatter {
       !message.isAuthentic(for: $0)
     }
     let note: String =
-      !message.isOfAuthor
+      !message.isFromClaimedSender
       ? ", but the message names \(message.author) as its sender"
       : failing.isEmpty ? "" : ", with invalid MACs for \(Self.list(failing))"
     return MessageField(.authenticator, maker + note)

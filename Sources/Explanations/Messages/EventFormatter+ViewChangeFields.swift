@@ -2,7 +2,7 @@ internal import Language
 internal import PBFT
 
 extension EventFormatter {
-  func viewChange(_ message: ViewChange) -> [MessageField] {
+  func viewChangeFields(_ message: ViewChange) -> [MessageField] {
     if let claims = message.claims {
       return [MessageField(.view, message.view.name)] + self.fields(of: claims)
     }
@@ -30,16 +30,17 @@ extension EventFormatter {
 
   /// Returns the fields of a NEW-VIEW: the contents of each VIEW-CHANGE in *V*, and each proposal
   /// in *O* with its justification.
-  func newView(_ message: NewView) -> [MessageField] {
+  func newViewFields(_ message: NewView) -> [MessageField] {
     var fields = [MessageField(.view, "\(message.view.name)")]
     for change in message.viewChanges {
-      let isFor = change.view == message.view ? "" : ", but for \(label(change.view))"
+      let wrongViewNote = change.view == message.view ? "" : ", but for \(label(change.view))"
       let verb: String = change.isSigned ? "signed" : "authenticated"
-      let honest = change.isOfAuthor ? "" : ", not \(verb) by \(change.replica)"
+      let forgeryNote = change.isFromClaimedSender ? "" : ", not \(verb) by \(change.replica)"
       fields.append(
         MessageField(
-          .other("V", "\(change.replica)"), "\(change.replica)'s VIEW-CHANGE\(isFor)\(honest)"))
-      fields += viewChange(change).dropFirst().map {
+          .other("V", "\(change.replica)"),
+          "\(change.replica)'s VIEW-CHANGE\(wrongViewNote)\(forgeryNote)"))
+      fields += viewChangeFields(change).dropFirst().map {
         MessageField($0.kind, $0.value, isNested: true)
       }
     }
@@ -47,10 +48,11 @@ extension EventFormatter {
       fields.append(MessageField(.other(nil, "O"), "nothing to re-propose"))
     }
     for prePrepare in message.prePrepares {
-      let ground = ground(of: prePrepare, in: message)
+      let justification = justification(of: prePrepare, in: message)
       fields.append(
         MessageField(
-          .other("O", "\(prePrepare.sequence.label)"), "\(name(of: prePrepare.digest)): \(ground)"))
+          .other("O", "\(prePrepare.sequence.label)"),
+          "\(name(of: prePrepare.digest)): \(justification)"))
     }
     return fields
   }
@@ -59,9 +61,9 @@ extension EventFormatter {
   ///
   /// Either the digest has the prepared certificate of the highest view in *V*, or *V* has no
   /// certificate for the sequence number.
-  private func ground(of prePrepare: PrePrepare, in message: NewView) -> String {
+  private func justification(of prePrepare: PrePrepare, in message: NewView) -> String {
     if message.viewChanges.contains(where: { $0.claims != nil }) {
-      return claimedGround(of: prePrepare, in: message)
+      return justificationFromClaims(of: prePrepare, in: message)
     }
     let proofs = message.viewChanges.flatMap { change in
       change.prepared.filter { $0.sequence == prePrepare.sequence }.map { (change.replica, $0) }
@@ -79,11 +81,11 @@ extension EventFormatter {
     return "prepared in \(label(highest)), with a certificate from \(Self.list(holders.map(\.0)))"
   }
 
-  func status(_ message: Status) -> [MessageField] {
-    let lacks = message.lacks.map { lack in
-      Self.incomplete(
-        lack.sequence, hasPrePrepare: lack.hasPrePrepare,
-        prepares: lack.prepares.nonzeroBitCount, commits: lack.commits.nonzeroBitCount)
+  func statusFields(_ message: Status) -> [MessageField] {
+    let incompleteSlots = message.missing.map { slot in
+      Self.describeIncompleteSlot(
+        slot.sequence, hasPrePrepare: slot.hasPrePrepare,
+        prepares: slot.prepares.nonzeroBitCount, commits: slot.commits.nonzeroBitCount)
     }
     return [
       MessageField(.view, "\(message.view.name)"),
@@ -91,12 +93,13 @@ extension EventFormatter {
       MessageField(.lowWatermark, "\(message.lowWatermark.number)"),
       MessageField(.other(nil, "last executed"), "\(message.lastExecuted.number)"),
       MessageField(
-        .other(nil, "incomplete"), lacks.isEmpty ? "nothing" : lacks.joined(separator: ", ")),
+        .other(nil, "incomplete"),
+        incompleteSlots.isEmpty ? "nothing" : incompleteSlots.joined(separator: ", ")),
     ]
   }
 
   /// `seq 3 (has 1 PREPARE, 0 COMMITs)`: what the sender of a STATUS has for an unfinished sequence number.
-  private static func incomplete(
+  private static func describeIncompleteSlot(
     _ n: SequenceNumber, hasPrePrepare: Bool, prepares: Int, commits: Int
   ) -> String {
     let proposal: String = hasPrePrepare ? "" : "no PRE-PREPARE, "

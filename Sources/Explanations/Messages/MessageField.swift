@@ -21,11 +21,11 @@ package struct MessageField: Hashable, Sendable {
     case other(String?, String)
 
     /// The field's name with the paper's symbol, as in `d digest`.
-    package var name: String { (words.letter.map { $0 + " " } ?? "") + words.noun }
+    package var name: String { (nameParts.letter.map { $0 + " " } ?? "") + nameParts.noun }
     /// The field's name without the paper's symbol, as in `digest`.
-    package var word: String { self == .sequence ? "seq" : words.noun }
+    package var shortName: String { self == .sequence ? "seq" : nameParts.noun }
 
-    private var words: (letter: String?, noun: String) {
+    private var nameParts: (letter: String?, noun: String) {
       switch self {
       case .type: (nil, "type")
       case .view: ("v", "view")

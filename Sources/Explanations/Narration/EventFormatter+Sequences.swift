@@ -14,7 +14,7 @@ extension EventFormatter {
     case .tentative: "tentative"
     case .rolledBack: "rolled back"
     case .unverified: "unverified"
-    default: progress.phase?.word ?? "no proposal"
+    default: progress.phase?.name ?? "no proposal"
     }
   }
 

@@ -35,10 +35,10 @@ extension Narrator {
   /// Describes an equivocation, as in `R0 equivocates: seq 1 is A for R1 and R2, B for R3`; nil if
   /// all recipients are sent the same request.
   func equivocation(in event: [TraceEvent]) -> [String]? {
-    let all: [Multicast] = multicasts(in: event).filter { $0.message.author == $0.sender }
-    for first in all {
+    let ownMulticasts: [Multicast] = multicasts(in: event).filter { $0.message.author == $0.sender }
+    for first in ownMulticasts {
       let message: Message = first.message
-      let sides: [(name: String, recipients: [Principal])] = all.compactMap { other in
+      let sides: [(name: String, recipients: [Principal])] = ownMulticasts.compactMap { other in
         guard other.message.kind == message.kind, other.message.view == message.view,
           other.message.sequence == message.sequence, let digest = other.message.requestDigest
         else { return nil }
@@ -59,32 +59,36 @@ extension Narrator {
   }
 
   /// A clause for each message that leaves a faulty node, and for each kind that it withholds.
-  func actualSending(in event: [TraceEvent]) -> [String] {
+  func faultySendClauses(in event: [TraceEvent]) -> [String] {
     var withheld: [(kind: Message.Kind, recipients: [Principal])] = []
     for case .drop(_, let message, _, let to, .withheld) in event.map(\.kind) {
       let index: Int = withheld.firstIndex { $0.kind == message.kind } ?? withheld.count
       if index == withheld.count { withheld.append((message.kind, [])) }
       if !withheld[index].recipients.contains(to) { withheld[index].recipients.append(to) }
     }
-    return multicasts(in: event).map { sent in
-      let times: Int = sent.copies / sent.recipients.count
-      return "sends \(content(sent.message))"
-        + (sent.message.isOfAuthor ? "" : " in the name of \(sent.message.author)")
-        + " to \(names(sent.recipients))" + (times > 1 ? " \(times) times" : "")
-        + invalidMACs(in: sent)
-        + (sent.lateArrival.map { ", delayed until \(formatter.seconds($0))" } ?? "")
+    return multicasts(in: event).map { multicast in
+      let times: Int = multicast.copies / multicast.recipients.count
+      return "sends \(content(multicast.message))"
+        + (multicast.message.isFromClaimedSender
+          ? "" : " in the name of \(multicast.message.author)")
+        + " to \(names(multicast.recipients))" + (times > 1 ? " \(times) times" : "")
+        + invalidMACs(in: multicast)
+        + (multicast.lateArrival.map { ", delayed until \(formatter.seconds($0))" } ?? "")
     } + withheld.map { "withholds \($0.kind.rawValue) from \(names($0.recipients))" }
   }
 
   /// Returns a phrase such as ` with an invalid MAC for R1`; empty if every recipient's MAC is
   /// valid.
-  private func invalidMACs(in sent: Multicast) -> String {
-    guard !sent.message.authenticator.isEmpty, sent.message.isOfAuthor else { return "" }
-    let rejecting: [Principal] = sent.recipients.filter {
-      if case .replica(let id) = $0 { !sent.message.isAuthentic(for: id) } else { false }
+  private func invalidMACs(in multicast: Multicast) -> String {
+    guard !multicast.message.authenticator.isEmpty, multicast.message.isFromClaimedSender else {
+      return ""
+    }
+    let rejecting: [Principal] = multicast.recipients.filter {
+      if case .replica(let id) = $0 { !multicast.message.isAuthentic(for: id) } else { false }
     }
     if rejecting.isEmpty { return "" }
-    return " with an invalid MAC" + (rejecting == sent.recipients ? "" : " for \(names(rejecting))")
+    return " with an invalid MAC"
+      + (rejecting == multicast.recipients ? "" : " for \(names(rejecting))")
   }
 
   private func names(_ nodes: [Principal]) -> String {
@@ -127,7 +131,7 @@ extension Narrator {
     switch message {
     case .prePrepare(let proposal, let batch?):
       if batch.digest != proposal.digest { return ["wrong digest"] }
-      return batch.requests.allSatisfy(\.isOfAuthor) ? [] : ["forged request"]
+      return batch.requests.allSatisfy(\.isFromClaimedSender) ? [] : ["forged request"]
     case .data(let data):
       guard case .state(let state) = data.content, state.digest != data.item.digest else {
         return []

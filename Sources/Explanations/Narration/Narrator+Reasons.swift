@@ -9,14 +9,14 @@ extension Narrator {
   /// Why a replica answers a STATUS or NEW-KEY with messages that it has sent before.
   func reasonForResending(in event: [TraceEvent]) -> String? {
     guard let cause = event.first?.kind,
-      case .receive(_, let message, let from, _, _) = cause.ofEither
+      case .receive(_, let message, let from, _, _) = cause.unwrappingTwin
     else { return nil }
     let resent: [Message] = event.filter { $0.kind.isResend(after: cause) }.compactMap(
-      \.kind.copy?.message)
+      \.kind.messageWithID?.message)
     guard let first = resent.first else { return nil }
     guard case .status = message else { return "\(from) now rejects MACs under its old key" }
-    let elections: [Message.Kind] = [.viewChange, .viewChangeAck, .newView]
-    if let view = resent.first(where: { elections.contains($0.kind) })?.view {
+    let viewChangeKinds: [Message.Kind] = [.viewChange, .viewChangeAck, .newView]
+    if let view = resent.first(where: { viewChangeKinds.contains($0.kind) })?.view {
       return "\(from) reports that it has not entered view \(view.name)"
     }
     if let n = resent.first(where: { $0.kind != .checkpoint })?.sequence {
@@ -29,18 +29,25 @@ extension Narrator {
   func mismatch(in cause: TraceEvent) -> String? {
     // The recipient's state is available only for the simulation's current step.
     guard cause.step == world.step,
-      case .receive(_, let message, _, let to, let finding) = cause.kind,
-      finding.verdict == .accepted || finding.verdict == .notYet || finding.verdict == .kept,
-      let have = finding.values[.have], let need = finding.values[.need], have < need
+      case .receive(_, let message, _, let to, let result) = cause.kind,
+      result.verdict == .accepted || result.verdict == .notYet || result.verdict == .kept,
+      let have = result.values[.have], let need = result.values[.need], have < need
     else { return nil }
     let tally: String = have == 1 ? "so no two match yet" : "so \(have) of the \(need) needed match"
     switch (message, to) {
     case (.reply(let reply), .client(let id)):
-      let held: [Reply] = world.clients[id.index].replies.filter { $0.timestamp == reply.timestamp }
-      guard let other = held.first(where: { !$0.hasSameResult(as: reply) }) else { return nil }
-      let isAlone: Bool =
-        have == 1 && held.contains { one in held.count(where: one.hasSameResult) > 1 }
-      let ending: String = isAlone ? "so this reply matches no other" : tally
+      let receivedReplies: [Reply] = world.clients[id.index].replies.filter {
+        $0.timestamp == reply.timestamp
+      }
+      guard let other = receivedReplies.first(where: { !$0.hasSameResult(as: reply) }) else {
+        return nil
+      }
+      let isOutlier: Bool =
+        have == 1
+        && receivedReplies.contains { candidate in
+          receivedReplies.count(where: candidate.hasSameResult) > 1
+        }
+      let ending: String = isOutlier ? "so this reply matches no other" : tally
       if reply.isDigest || other.isDigest || reply.result == other.result {
         return "the replies of \(other.replica) and \(reply.replica) differ, \(ending)"
       }

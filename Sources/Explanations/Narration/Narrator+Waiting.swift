@@ -15,13 +15,15 @@ extension Narrator {
 
   /// The alternative texts to show after "Waiting for", the longest first; empty if nothing is
   /// awaited.
-  package var awaited: [String] {
+  package var awaitedDescriptions: [String] {
     guard world.supports(.inspection) else {
       return world.clients.compactMap(\.outstanding).prefix(1).map { "a reply to \($0.client)" }
     }
-    let all: [[String]] = waitingRequests.prefix(2).map(variants)
-    guard let first = all.first else { return awaitedByReplicas }
-    return all.dropFirst().filter { $0 != first }.map { "\(first[0]). Also for \($0[0])" } + first
+    let variantsByRequest: [[String]] = waitingRequests.prefix(2).map(variants)
+    guard let first = variantsByRequest.first else { return awaitedByReplicas }
+    return variantsByRequest.dropFirst().filter { $0 != first }.map {
+      "\(first[0]). Also for \($0[0])"
+    } + first
   }
 
   /// The unanswered requests, lowest sequence number first, because that is the order of execution.
@@ -54,7 +56,7 @@ extension Narrator {
   /// Every waiting request with its whole chain of reasons, then the faults of the network.
   package var reasonsForWaiting: String {
     guard world.supports(.inspection) else {
-      return awaited.first ?? "no client is waiting for a result"
+      return awaitedDescriptions.first ?? "no client is waiting for a result"
     }
     let chains: [String] = world.progress().map { waiting in
       let copies: [String] = world.twinProgress(with: waiting.request).map(formatter.sentence)
@@ -84,7 +86,7 @@ extension Narrator {
       let n: SequenceNumber = world.lastExecuted(of: id).next
       let reason: Reason? = world.whyNot(.executed, n, at: id)
       let phrases: [String] =
-        reason.flatMap { stateTransfer($0.fact) }?.phrases ?? ["\(id) to execute seq \(n.number)"]
+        reason.flatMap { missingState($0.fact) }?.phrases ?? ["\(id) to execute seq \(n.number)"]
       return variants(
         Wait(subject: .milestone(.executed, n, at: id), phrases: phrases, reason: reason))
     }
@@ -93,7 +95,7 @@ extension Narrator {
         continue
       }
       return [
-        "\(more(.checkpoint, next.tally.have, next.tally.need)) for seq \(next.sequence.number) "
+        "\(missingCountPhrase(.checkpoint, next.tally.have, next.tally.need)) for seq \(next.sequence.number) "
           + "at \(id)"
       ]
     }
@@ -124,17 +126,22 @@ extension Narrator {
     let primary: String = formatter.terms.primary
     switch reason.fact {
     case .votes(let kind, let n, let id, let have, let need):
-      let votes: String = more(kind, have, need)
+      let votes: String = missingCountPhrase(kind, have, need)
       return (
         .votes(kind, n, world.viewStatus(of: id)?.view ?? View(0), at: id),
         ["\(votes) for seq \(n.number) at \(id)", "\(votes) at \(id)"]
       )
     case .replies(let client, let have, let need):
-      return (.replies(name), ["\(more(.reply, have, need)) at \(client)"])
+      return (.replies(name), ["\(missingCountPhrase(.reply, have, need)) at \(client)"])
     case .viewChanges(let id, let view, _, let have, let need):
-      return (.viewChanges(view, at: id, need: need), ["\(more(.viewChange, have, need)) at \(id)"])
+      return (
+        .viewChanges(view, at: id, need: need),
+        ["\(missingCountPhrase(.viewChange, have, need)) at \(id)"]
+      )
     case .election(let kind, let view, let id, let have, let need):
-      return (.viewChanges(view, at: id, need: need), ["\(more(kind, have, need)) at \(id)"])
+      return (
+        .viewChanges(view, at: id, need: need), ["\(missingCountPhrase(kind, have, need)) at \(id)"]
+      )
     case .requestMissing(let request, let id, let view):
       return (
         .request(request, view, at: id),
@@ -161,20 +168,23 @@ extension Narrator {
       return (.proposal(n, view, at: id), ["\(id) to propose seq \(n.number)"])
     case .notYet(let id, let phase, let n):
       return reason.causes.first.flatMap { missing($0, for: name) }
-        ?? (.milestone(phase, n, at: id), ["seq \(n.number) to be \(phase.word) at \(id)"])
+        ?? (.milestone(phase, n, at: id), ["seq \(n.number) to be \(phase.name) at \(id)"])
     case .tentative, .rolledBack:
       return reason.causes.first { $0.fact != .split }.flatMap { missing($0, for: name) }
     case .fullResult(let client, _, _): return (.result(name), ["the full result at \(client)"])
     case .decisions(let id, let n, let have, let need):
-      return (.decisions(n, at: id), ["\(more(.decided, have, need)) for seq \(n.number) at \(id)"])
-    default: return stateTransfer(reason.fact) ?? missingWithMACs(reason.fact)
+      return (
+        .decisions(n, at: id),
+        ["\(missingCountPhrase(.decided, have, need)) for seq \(n.number) at \(id)"]
+      )
+    default: return missingState(reason.fact) ?? missingWithMACs(reason.fact)
     }
   }
 
   /// Describes the wait of a replica that needs a checkpoint's state; nil for other facts.
   ///
   /// Such a replica never executes the skipped sequence numbers itself.
-  private func stateTransfer(_ fact: Reason.Fact) -> Missing? {
+  private func missingState(_ fact: Reason.Fact) -> Missing? {
     switch fact {
     case .outdated(let id, _, let n, _, _), .transfer(let id, let n, _, _):
       guard !world.rulesOff.contains(.stateTransfer), world.lastExecuted(of: id) < n else {
@@ -198,7 +208,7 @@ extension Narrator {
     case .unconfirmed(let id, let view, let author, let have, let need):
       return (
         .acknowledgements(view, of: author, at: id),
-        ["\(more(.viewChangeAck, have, need)) for \(author)'s VIEW-CHANGE at \(id)"]
+        ["\(missingCountPhrase(.viewChangeAck, have, need)) for \(author)'s VIEW-CHANGE at \(id)"]
       )
     case .newViewWaits(let id, let view, let obstacle):
       let newView: Awaited = .newView(view, at: id)
@@ -218,7 +228,7 @@ extension Narrator {
     }
   }
 
-  private func more(_ kind: Message.Kind, _ have: Int, _ need: Int) -> String {
+  private func missingCountPhrase(_ kind: Message.Kind, _ have: Int, _ need: Int) -> String {
     let count: Int = max(need - have, 1)
     return "\(count) \(have > 0 ? "more " : "")\(count == 1 ? kind.rawValue : kind.plural)"
   }

@@ -14,7 +14,7 @@ package struct Narrator {
 
   /// Describes events up to the present moment of `world`.
   package init(_ world: World, suggestsCommands: Bool = true) {
-    (self.world, formatter) = (world, EventFormatter(world, rounds: true))
+    (self.world, formatter) = (world, EventFormatter(world, roundsTimes: true))
     self.suggestsCommands = suggestsCommands
   }
 
@@ -24,46 +24,50 @@ package struct Narrator {
 
   func clauses(_ event: [TraceEvent]) -> [String] {
     guard var cause = event.first else { return ["time passes"] }
-    if case .command = cause.kind, let all = actionOnCopies(Array(event.dropFirst())) {
-      return all
+    if case .command = cause.kind, let descriptions = actionOnCopies(Array(event.dropFirst())) {
+      return descriptions
     }
     // For a command, describe its first effect, which is the next trace event.
     if case .command = cause.kind, event.count > 1 { cause = event[1] }
     if let equivocation = equivocation(in: event) { return equivocation }
-    guard let actor = cause.kind.place else { return incident(cause) }
+    guard let actor = cause.kind.participant else { return describeExternalEvent(cause) }
     let isFaulty: Bool = world.isFaultySender(actor)
     let results: [String] = outcomes(of: event, at: actor, isFaulty: isFaulty)
-    guard let action = action(cause.kind.ofEither, hasOutcome: !results.isEmpty) else {
-      return incident(cause)
+    guard let action = action(cause.kind.unwrappingTwin, hasOutcome: !results.isEmpty) else {
+      return describeExternalEvent(cause)
     }
     let name: String = if case .ofTwin = cause.kind { "\(actor)'s second copy" } else { "\(actor)" }
     func sentence(_ parts: [String]) -> String { "\(name) \(EventFormatter.list(parts))" }
-    let sent: [String] = sending(in: event, after: cause.kind.ofEither)
+    let sendClauses: [String] = sending(in: event, after: cause.kind.unwrappingTwin)
     let reason: String =
       (mismatch(in: cause) ?? reasonForResending(in: event)
-      ?? reason(for: cause.kind.ofEither, hasOutcome: !results.isEmpty)).map { ": \($0)" } ?? ""
+      ?? reason(for: cause.kind.unwrappingTwin, hasOutcome: !results.isEmpty)).map { ": \($0)" }
+      ?? ""
     let short: [String] = [sentence(results.isEmpty ? [action] : Array(results.suffix(1)))]
-    let actual: [String] = isFaulty ? actualSending(in: event) : []
-    guard actual.isEmpty else {
-      return [sentence([action] + results + actual), sentence(actual), sentence([actual[0]])]
+    let faultySends: [String] = isFaulty ? faultySendClauses(in: event) : []
+    guard faultySends.isEmpty else {
+      return [
+        sentence([action] + results + faultySends), sentence(faultySends),
+        sentence([faultySends[0]]),
+      ]
         + short
     }
-    let whole: String = sentence([action] + results + sent)
+    let fullSentence: String = sentence([action] + results + sendClauses)
     let resending: [String] =
       event.contains { $0.kind.isResend(after: cause.kind) }
-      ? [sentence(sent) + reason, sentence(sent)] : []
-    return [whole + reason] + resending.prefix(1) + [whole] + resending.dropFirst()
-      + (results.isEmpty ? [] : [sentence(results + sent)]) + short
+      ? [sentence(sendClauses) + reason, sentence(sendClauses)] : []
+    return [fullSentence + reason] + resending.prefix(1) + [fullSentence] + resending.dropFirst()
+      + (results.isEmpty ? [] : [sentence(results + sendClauses)]) + short
   }
 
   /// Describes the action with which a node starts an event, such as "times out"; nil if the node
   /// takes no action.
   private func action(_ cause: TraceEvent.Kind, hasOutcome: Bool) -> String? {
     switch cause {
-    case .receive(_, let message, let from, _, let finding):
+    case .receive(_, let message, let from, _, let ruleResult):
       let verb: String =
-        finding.verdict == .refused
-        ? "rejects" : finding.verdict == .nothingNew && !hasOutcome ? "ignores" : "receives"
+        ruleResult.verdict == .refused
+        ? "rejects" : ruleResult.verdict == .nothingNew && !hasOutcome ? "ignores" : "receives"
       return "\(verb) \(name(message, sentBy: from)) from \(from)"
     case .timerFired(_, .viewChange): return "times out"
     case .timerFired(_, .retry): return "times out waiting for a result"
@@ -100,39 +104,42 @@ package struct Narrator {
     var joining: [String] = []
     var undoing: [String] = []
     let proposes: Bool = event.contains {
-      $0.kind.copy?.message.author == actor
-        && $0.kind.copy?.message.kind.role(in: formatter.protocol) == .propose
+      $0.kind.messageWithID?.message.author == actor
+        && $0.kind.messageWithID?.message.kind.role(in: formatter.protocol) == .propose
     }
     for traceEvent in event {
-      var found: (rank: Int, text: String)?
-      switch traceEvent.kind.ofEither {
-      case .observed(actor, .held(let finding))
-      where finding.rule == .join && finding.verdict == .accepted:
+      var candidate: (rank: Int, text: String)?
+      switch traceEvent.kind.unwrappingTwin {
+      case .observed(actor, .held(let ruleResult))
+      where ruleResult.rule == .join && ruleResult.verdict == .accepted:
         joining = [
-          "joins \(finding.values[.have] ?? 0) \(finding.values[.have] == 1 ? "other" : "others") "
+          "joins \(ruleResult.values[.have] ?? 0) \(ruleResult.values[.have] == 1 ? "other" : "others") "
             + "in the view change"
         ]
       case .observed(actor, .rolledBack(let undone)):
         undoing = ["rolls back seq \(undone.sequence.number)"]
       case .observed(actor, .executedBatch(let n, _))
       where event.contains(where: { Self.confirmsTentative(n, $0) }):
-        found = (3, "commits its tentative execution of seq \(n.number)")
+        candidate = (3, "commits its tentative execution of seq \(n.number)")
       case .observed(actor, .phase(_, _, let n, let digest, _)) where proposes:
         // What a faulty primary logs need not be what it sends.
-        if !isFaulty { found = (2, "proposes \(formatter.name(of: digest)) as seq \(n.number)") }
-      case .observed(actor, let observation): found = outcome(observation)
-      case .timerSet(actor, .viewChange, _) where event[0].kind.copy?.message.kind == .request:
-        found = (1, "starts its timer")
+        if !isFaulty {
+          candidate = (2, "proposes \(formatter.name(of: digest)) as seq \(n.number)")
+        }
+      case .observed(actor, let observation): candidate = outcome(observation)
+      case .timerSet(actor, .viewChange, _)
+      where event[0].kind.messageWithID?.message.kind == .request:
+        candidate = (1, "starts its timer")
       default: break
       }
-      if let found, found.rank >= best?.rank ?? 0 { best = found }
+      if let candidate, candidate.rank >= best?.rank ?? 0 { best = candidate }
     }
     return joining + undoing + (best.map { [$0.text] } ?? [])
   }
 
   /// Whether an event reports that a tentative execution has become final.
   private static func confirmsTentative(_ n: SequenceNumber, _ event: TraceEvent) -> Bool {
-    guard case .observed(_, .held(let result)) = event.kind.ofEither else { return false }
+    guard case .observed(_, .held(let result)) = event.kind.unwrappingTwin else { return false }
     return result.rule == .rollBack && result.verdict == .notYet && result.values[.n] == n.number
   }
 
@@ -151,7 +158,8 @@ package struct Narrator {
       )
     case .epoch(let members): (7, "enters epoch \(members.epoch)")
     case .accepted(_, let result, _): (8, "accepts the result \(quoted(result))")
-    case .held(let finding) where finding.rule == .stepDown && finding.verdict == .accepted:
+    case .held(let ruleResult)
+    where ruleResult.rule == .stepDown && ruleResult.verdict == .accepted:
       (5, "steps down")
     case .judged, .judgedLater, .held, .executed, .requested: nil
     case .executedTentatively(let execution):
@@ -170,14 +178,16 @@ package struct Narrator {
       if case .send = $0 { true } else { false }
     }
     return [true, false].compactMap { isResend in
-      let those: [TraceEvent.Kind] = copies.filter { $0.isResend(after: cause) == isResend }
-      let kinds: [Message.Kind] = those.compactMap(\.copy?.message.kind).uniqued()
-      let recipients: [Principal] = those.compactMap(\.recipient).uniqued()
+      let sends: [TraceEvent.Kind] = copies.filter { $0.isResend(after: cause) == isResend }
+      let kinds: [Message.Kind] = sends.compactMap(\.messageWithID?.message.kind).uniqued()
+      let recipients: [Principal] = sends.compactMap(\.recipient).uniqued()
       guard let first = recipients.first else { return nil }
       let target: String =
         recipients.count == 1
         ? " to \(first)" : kinds == [.request] || kinds == [.read] ? " to all replicas" : ""
-      if kinds == [.request], cause.copy?.message.kind == .request { return "forwards it" + target }
+      if kinds == [.request], cause.messageWithID?.message.kind == .request {
+        return "forwards it" + target
+      }
       return (isResend ? "resends " : "sends ") + EventFormatter.list(kinds.map(\.rawValue))
         + target
     }
@@ -185,17 +195,18 @@ package struct Narrator {
 
   /// Why a message had no effect, or how far it brings its recipient towards a quorum.
   private func reason(for cause: TraceEvent.Kind, hasOutcome: Bool) -> String? {
-    guard case .receive(_, let message, _, _, let finding) = cause else { return nil }
-    if finding.rule == .voteForOtherDigest, let held = finding.values[.held] {
-      return "the vote does not count, as it has accepted \(formatter.name(ofDigestNumbered: held))"
+    guard case .receive(_, let message, _, _, let ruleResult) = cause else { return nil }
+    if ruleResult.rule == .voteForOtherDigest, let acceptedDigest = ruleResult.values[.held] {
+      return
+        "the vote does not count, as it has accepted \(formatter.name(ofDigestWithPrefix: acceptedDigest))"
     }
-    if hasOutcome, finding.verdict != .refused { return nil }
-    guard finding.verdict == .accepted else { return formatter.sentence(finding) }
-    if finding.rule == .relayRequest { return nil }
-    guard let have = finding.values[.have], let need = finding.values[.need],
+    if hasOutcome, ruleResult.verdict != .refused { return nil }
+    guard ruleResult.verdict == .accepted else { return formatter.sentence(ruleResult) }
+    if ruleResult.rule == .relayRequest { return nil }
+    guard let have = ruleResult.values[.have], let need = ruleResult.values[.need],
       message.kind != .status
     else {
-      return formatter.sentence(finding)
+      return formatter.sentence(ruleResult)
     }
     return have > need ? "quorum already reached" : "it has \(have) of the \(need) needed"
   }
@@ -212,7 +223,7 @@ package struct Narrator {
       }
     }
     guard events.count > 1, outcomes.count == events.count,
-      let kind = events[0].kind.copy?.message.kind
+      let kind = events[0].kind.messageWithID?.message.kind
     else { return nil }
     let recipients: [String] = events.compactMap(\.kind.recipient).uniqued().sorted().map(
       \.description)
@@ -224,7 +235,7 @@ package struct Narrator {
   }
 
   /// Describes an event that no node starts: a message loss, a fault, or another command.
-  private func incident(_ cause: TraceEvent) -> [String] {
+  private func describeExternalEvent(_ cause: TraceEvent) -> [String] {
     switch cause.kind {
     case .drop(_, let message, let from, let to, let loss):
       let lost: String = "\(name(message, sentBy: from)) from \(from) to \(to) is lost"
@@ -247,11 +258,11 @@ package struct Narrator {
     case .fault(.silence(let id)): return ["\(id) is now Byzantine and sends nothing"]
     case .fault(.honest(let id)): return ["\(id) follows the protocol again"]
     case .fault(.heal(nil)): return ["all links work again"]
-    case .fault(.heal(let links?)): return ["\(traffic(links)) arrive normally again"]
-    case .fault(.holdLink(let links)): return ["new \(traffic(links)) will be held back"]
-    case .fault(.cut(let links)): return ["new \(traffic(links)) will be lost"]
+    case .fault(.heal(let links?)): return ["\(describeTraffic(links)) arrive normally again"]
+    case .fault(.holdLink(let links)): return ["new \(describeTraffic(links)) will be held back"]
+    case .fault(.cut(let links)): return ["new \(describeTraffic(links)) will be lost"]
     case .fault(.delay(let links, let delay)):
-      return ["new \(traffic(links)) will take \(delay.text) longer"]
+      return ["new \(describeTraffic(links)) will take \(delay.text) longer"]
     case .fault(.partition) where !NetworkSummary(world).groups.isEmpty && cause.step == world.step:
       return ["the network splits: " + NetworkSummary(world).sentences[0], "the network splits"]
     case .fault(let command): return [formatter.sentence(cause), "now in effect: \(command.text)"]
@@ -259,7 +270,7 @@ package struct Narrator {
     }
   }
 
-  private func traffic(_ links: LinkPattern) -> String {
+  private func describeTraffic(_ links: LinkPattern) -> String {
     guard links.only == .everything, !links.fromTwin, !links.toTwin else {
       return "messages \(links.text)"
     }

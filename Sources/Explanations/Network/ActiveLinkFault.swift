@@ -5,23 +5,23 @@ package import Simulation
 /// One end of a link: a client, a replica, or a twin (a second instance of a replica with the same
 /// identity).
 package struct LinkEndpoint: Hashable, Sendable, CustomStringConvertible {
-  package let name: Principal
+  package let principal: Principal
   /// Whether the endpoint is the second instance of a replica that runs twice.
   package var isTwin = false
 
-  package init(name: Principal, isTwin: Bool = false) {
-    (self.name, self.isTwin) = (name, isTwin)
+  package init(principal: Principal, isTwin: Bool = false) {
+    (self.principal, self.isTwin) = (principal, isTwin)
   }
 
-  package var isReplica: Bool { if case .replica = name { true } else { false } }
+  package var isReplica: Bool { if case .replica = principal { true } else { false } }
 
   /// The name shown on screen, such as `R3`, or `R3'` for the replica's second instance.
-  package var description: String { "\(name)\(isTwin ? "'" : "")" }
+  package var description: String { "\(principal)\(isTwin ? "'" : "")" }
 }
 
 extension Link {
   package var ends: (from: LinkEndpoint, to: LinkEndpoint) {
-    (LinkEndpoint(name: from, isTwin: fromTwin), LinkEndpoint(name: to, isTwin: toTwin))
+    (LinkEndpoint(principal: from, isTwin: fromTwin), LinkEndpoint(principal: to, isTwin: toTwin))
   }
 }
 
@@ -65,11 +65,13 @@ extension World {
 extension Command {
   /// The effect of this fault command on a link, including its message filter if it has one.
   var effectOnLinks: LinkEffect {
-    func effectLabel(_ effect: String, _ links: LinkPattern, isNone: Bool = false) -> LinkEffect {
+    func effectLabel(_ effect: String, _ links: LinkPattern, hasNoEffect: Bool = false)
+      -> LinkEffect
+    {
       let words = LinkPattern(from: nil, to: nil, only: links.only).text.split(separator: " ")
       // A fault of zero size exempts messages from a broader fault, so it is labelled "normal".
       return .other(
-        ([isNone ? "normal" : effect] + words.filter { $0 != "*>*" }.map(String.init))
+        ([hasNoEffect ? "normal" : effect] + words.filter { $0 != "*>*" }.map(String.init))
           .joined(separator: " "))
     }
     return switch self {
@@ -77,13 +79,13 @@ extension Command {
     case .cut(let links): effectLabel("cut", links)
     case .holdLink(let links): effectLabel("held", links)
     case .delay(let links, let duration):
-      effectLabel("+\(duration.text)", links, isNone: duration == .seconds(0))
+      effectLabel("+\(duration.text)", links, hasNoEffect: duration == .seconds(0))
     case .jitter(let links, let duration):
-      effectLabel("+0s..\(duration.text)", links, isNone: duration == .seconds(0))
+      effectLabel("+0s..\(duration.text)", links, hasNoEffect: duration == .seconds(0))
     case .lose(let links, let percent):
-      effectLabel("loses \(percent)%", links, isNone: percent == 0)
+      effectLabel("loses \(percent)%", links, hasNoEffect: percent == 0)
     case .duplicateLink(let links, let percent):
-      effectLabel("duplicates \(percent)%", links, isNone: percent == 0)
+      effectLabel("duplicates \(percent)%", links, hasNoEffect: percent == 0)
     // The remaining link fault is a partition, which cuts its links.
     default: .cut
     }

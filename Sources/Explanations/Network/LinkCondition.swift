@@ -23,7 +23,7 @@ package struct LinkCondition: Hashable, Sendable {
   let messages: MessageFilter
   let outcome: Outcome
 
-  package var word: String { "\(kind)" }
+  package var kindName: String { "\(kind)" }
 
   /// A plural noun for the affected messages, such as `COMMITs`; `links` if all messages are
   /// affected.
@@ -32,7 +32,7 @@ package struct LinkCondition: Hashable, Sendable {
   }
 
   /// Returns whether both faults have the same outcome for the same kind of message.
-  func isLike(_ other: LinkCondition) -> Bool {
+  func hasSameOutcome(as other: LinkCondition) -> Bool {
     outcome == other.outcome && messages.kind == other.messages.kind
       && (messages == .everything) == (other.messages == .everything)
   }
@@ -40,7 +40,7 @@ package struct LinkCondition: Hashable, Sendable {
 
 extension [LinkCondition] {
   /// The first fault, with the links of every fault that has the same effect.
-  package var gravest: LinkCondition? {
+  package var mostSevere: LinkCondition? {
     guard var merged = first else { return nil }
     merged.links = filter { $0.kind == self[0].kind && $0.effect == self[0].effect }.flatMap(
       \.links)
@@ -50,7 +50,9 @@ extension [LinkCondition] {
   /// A label such as `COMMITs cut`, if all the faults have the same outcome for one kind of
   /// message; otherwise nil.
   package var messagesLabel: String? {
-    guard let first, first.messages.kind != nil, allSatisfy(first.isLike) else { return nil }
+    guard let first, first.messages.kind != nil, allSatisfy(first.hasSameOutcome) else {
+      return nil
+    }
     return "\(first.subject) \(first.outcome.rawValue)"
   }
 }

@@ -18,7 +18,7 @@ struct LinkFaultGroup {
     var groups: [LinkFaultGroup] = []
     for condition in conditions {
       let links: Set<Ends> = Set(condition.links.map { Ends(from: $0.ends.from, to: $0.ends.to) })
-      if let index = groups.firstIndex(where: { $0.condition.isLike(condition) }) {
+      if let index = groups.firstIndex(where: { $0.condition.hasSameOutcome(as: condition) }) {
         groups[index].links.formUnion(links)
       } else if !links.isEmpty {
         groups.append(LinkFaultGroup(condition: condition, links: links))
@@ -35,34 +35,36 @@ struct LinkFaultGroup {
   /// `ends` lists every endpoint of the network, and `names` formats a list of endpoints.
   func text(among ends: [LinkEndpoint], names: ([LinkEndpoint]) -> String) -> String {
     // Clients send nothing to each other, and neither do the two copies of a replica.
-    let all: [Ends] = ends.flatMap { from in
-      ends.filter { $0.name != from.name && ($0.isReplica || from.isReplica) }
+    let allLinks: [Ends] = ends.flatMap { from in
+      ends.filter { $0.principal != from.principal && ($0.isReplica || from.isReplica) }
         .map { Ends(from: from, to: $0) }
     }
-    let faulty: [Ends] = all.filter(links.contains)
-    guard faulty != all else {
+    let faulty: [Ends] = allLinks.filter(links.contains)
+    guard faulty != allLinks else {
       return condition.messages == .everything ? "all " + shortText : shortText
     }
     let senders: [LinkEndpoint] = ends.filter { end in faulty.contains { $0.from == end } }
     let receivers: [LinkEndpoint] = ends.filter { end in faulty.contains { $0.to == end } }
     let isolated: [LinkEndpoint] = ends.filter { end in
-      all.allSatisfy { ($0.from != end && $0.to != end) || links.contains($0) }
+      allLinks.allSatisfy { ($0.from != end && $0.to != end) || links.contains($0) }
     }
-    let way: String
-    if faulty == all.filter({ receivers.contains($0.to) }) {
-      way = "to \(names(receivers))"
-    } else if faulty == all.filter({ senders.contains($0.from) }) {
-      way = "from \(names(senders))"
-    } else if faulty == all.filter({ isolated.contains($0.from) || isolated.contains($0.to) }) {
-      way = "of \(names(isolated))"
-    } else if faulty == all.filter({ senders.contains($0.from) && receivers.contains($0.to) }) {
-      way =
+    let direction: String
+    if faulty == allLinks.filter({ receivers.contains($0.to) }) {
+      direction = "to \(names(receivers))"
+    } else if faulty == allLinks.filter({ senders.contains($0.from) }) {
+      direction = "from \(names(senders))"
+    } else if faulty == allLinks.filter({ isolated.contains($0.from) || isolated.contains($0.to) })
+    {
+      direction = "of \(names(isolated))"
+    } else if faulty == allLinks.filter({ senders.contains($0.from) && receivers.contains($0.to) })
+    {
+      direction =
         senders == receivers
         ? "between \(names(senders))" : "from \(names(senders)) to \(names(receivers))"
     } else {
       return condition.messages == .everything ? "some " + shortText : shortText
     }
-    return "\(subject) \(way) \(condition.outcome.rawValue)"
+    return "\(subject) \(direction) \(condition.outcome.rawValue)"
   }
 
   private var subject: String {

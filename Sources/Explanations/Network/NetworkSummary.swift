@@ -10,24 +10,24 @@ package struct NetworkSummary: Equatable, Sendable {
   /// A client belongs to a side if it reaches only that side.
   package private(set) var groups: [[LinkEndpoint]] = []
   /// The faults that are not part of the partition.
-  package private(set) var rest: [ActiveLinkFault] = []
+  package private(set) var otherFaults: [ActiveLinkFault] = []
   /// Every replica, followed by its second copy while there is one, and then the clients.
-  package let ends: [LinkEndpoint]
+  package let endpoints: [LinkEndpoint]
   package let timeouts: [TimeoutOverride]
   /// The link faults grouped by the command that caused them, the most severe first.
   let conditions: [LinkCondition]
 
   package init(_ world: World) {
     faults = world.activeLinkFaults
-    rest = faults
+    otherFaults = faults
     conditions = world.linkConditions
     timeouts = world.timeoutOverrides
     let replicas = world.machines.flatMap { id in
-      [LinkEndpoint(name: .replica(id))]
-        + (world.twin(of: id) == nil ? [] : [LinkEndpoint(name: .replica(id), isTwin: true)])
+      [LinkEndpoint(principal: .replica(id))]
+        + (world.twin(of: id) == nil ? [] : [LinkEndpoint(principal: .replica(id), isTwin: true)])
     }
-    let clients = world.clients.map { LinkEndpoint(name: .client($0.id)) }
-    ends = replicas + clients
+    let clients = world.clients.map { LinkEndpoint(principal: .client($0.id)) }
+    endpoints = replicas + clients
     findGroups(replicas, clients)
   }
 
@@ -36,37 +36,43 @@ package struct NetworkSummary: Equatable, Sendable {
     for fault in faults where fault.isCut { cut[fault.from, default: []].insert(fault.to) }
     guard !cut.isEmpty else { return }
     func isCut(_ from: LinkEndpoint, _ to: LinkEndpoint) -> Bool { cut[from]?.contains(to) == true }
-    func isWhole(_ one: LinkEndpoint, _ other: LinkEndpoint) -> Bool {
-      !isCut(one, other) && !isCut(other, one)
+    func areConnected(_ first: LinkEndpoint, _ second: LinkEndpoint) -> Bool {
+      !isCut(first, second) && !isCut(second, first)
     }
     // Two instances of one replica never exchange messages, so they may be on the same side or on
     // different sides.
-    func areApart(_ one: LinkEndpoint, _ other: LinkEndpoint) -> Bool {
-      one.name == other.name || (isCut(one, other) && isCut(other, one))
+    func areApart(_ first: LinkEndpoint, _ second: LinkEndpoint) -> Bool {
+      first.principal == second.principal || (isCut(first, second) && isCut(second, first))
     }
     var groups: [[LinkEndpoint]] = []
     for replica in replicas {
-      if let place = groups.firstIndex(where: { $0.allSatisfy { isWhole($0, replica) } }) {
-        groups[place].append(replica)
+      if let index = groups.firstIndex(where: { $0.allSatisfy { areConnected($0, replica) } }) {
+        groups[index].append(replica)
       } else {
         groups.append([replica])
       }
     }
-    let isPartition = groups.indices.allSatisfy { place in
-      groups[..<place].joined().allSatisfy { other in
-        groups[place].allSatisfy { areApart($0, other) }
+    let isPartition = groups.indices.allSatisfy { index in
+      groups[..<index].joined().allSatisfy { earlier in
+        groups[index].allSatisfy { areApart($0, earlier) }
       }
     }
     guard groups.count > 1, isPartition else { return }
-    let parts = groups
+    let replicaGroups = groups
     for client in clients {
-      let reached = parts.indices.filter { parts[$0].allSatisfy { isWhole(client, $0) } }
-      let lost = parts.indices.filter { parts[$0].allSatisfy { areApart(client, $0) } }
-      if reached.count == 1, lost.count == parts.count - 1 { groups[reached[0]].append(client) }
+      let reachableGroups = replicaGroups.indices.filter {
+        replicaGroups[$0].allSatisfy { areConnected(client, $0) }
+      }
+      let unreachableGroups = replicaGroups.indices.filter {
+        replicaGroups[$0].allSatisfy { areApart(client, $0) }
+      }
+      if reachableGroups.count == 1, unreachableGroups.count == replicaGroups.count - 1 {
+        groups[reachableGroups[0]].append(client)
+      }
     }
     self.groups = groups
     func group(of end: LinkEndpoint) -> Int? { groups.firstIndex { $0.contains(end) } }
-    rest = faults.filter { fault in
+    otherFaults = faults.filter { fault in
       guard fault.isCut, let from = group(of: fault.from), let to = group(of: fault.to) else {
         return true
       }

@@ -3,7 +3,7 @@ package import Simulation
 
 extension Condition {
   /// Returns this condition with `replica` in place of the replicas that it refers to.
-  package func about(_ replica: ReplicaID) -> Condition {
+  package func applied(to replica: ReplicaID) -> Condition {
     let scope = Scope.replica(replica)
     return switch self {
     case .phase(let phase, let n, let digest, _): .phase(phase, n, digest, scope)
@@ -27,12 +27,12 @@ extension Condition {
       .sent(
         LinkPattern(from: .replica(replica), to: pattern.to, only: pattern.only), relation, number)
     case .timer(_, let name): .timer(.replica(replica), name)
-    case .disk(let inner): .disk(inner.about(replica))
+    case .disk(let inner): .disk(inner.applied(to: replica))
     case .accepted, .violated, .idle, .time: self
-    case .not(let inner): .not(inner.about(replica))
-    case .among(let protocols, let inner): .among(protocols, inner.about(replica))
-    case .and(let one, let other): .and(one.about(replica), other.about(replica))
-    case .or(let one, let other): .or(one.about(replica), other.about(replica))
+    case .not(let inner): .not(inner.applied(to: replica))
+    case .among(let protocols, let inner): .among(protocols, inner.applied(to: replica))
+    case .and(let left, let right): .and(left.applied(to: replica), right.applied(to: replica))
+    case .or(let left, let right): .or(left.applied(to: replica), right.applied(to: replica))
     }
   }
 }

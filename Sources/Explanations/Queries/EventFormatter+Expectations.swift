@@ -10,46 +10,51 @@ extension EventFormatter {
   package func whyNot(_ condition: Condition, in world: World) -> [String] {
     if world.protocol == nil || world.holds(condition) { return [] }
     switch condition {
-    case .and(let one, let other): return whyNot(world.holds(one) ? other : one, in: world)
-    case .or(let one, _): return whyNot(one, in: world)
+    case .and(let left, let right): return whyNot(world.holds(left) ? right : left, in: world)
+    case .or(let left, _): return whyNot(left, in: world)
     case .among(_, let inner): return whyNot(inner, in: world)
     case .not(let inner): return whyTrue(inner, in: world)
     case .phase(let phase, let n, let name, let scope):
-      let milestone = Milestone.allCases.first { $0.word == phase.word }
-      return cell(milestone, n, scope, condition, name, in: world)
+      let milestone = Milestone.allCases.first { $0.name == phase.word }
+      return whyNotReached(milestone, n, scope, condition, name, in: world)
     case .executed(let n, let name, let scope):
-      return cell(.executed, n, scope, condition, name, in: world)
+      return whyNotReached(.executed, n, scope, condition, name, in: world)
     case .tentative(let n, _, let scope), .rolledBack(let n, _, let scope):
       guard world.settings.executesTentatively else {
         return ["replicas execute tentatively only in a cluster with `tentative=on`"]
       }
-      guard n > .zero, let replica = failing(condition, scope, in: world) else { return [] }
+      guard n > .zero, let replica = failingReplica(condition, scope, in: world) else { return [] }
       return ["at \(replica): " + sentence(world.progress(of: n, at: replica))]
     case .accepted(let name, _): return answer(.client(name.client), in: world)
     case .view(let view, let scope), .changing(let view, let scope):
-      guard let replica = failing(condition, scope, in: world),
-        let own = world.viewStatus(of: replica)
+      guard let replica = failingReplica(condition, scope, in: world),
+        let status = world.viewStatus(of: replica)
       else { return [] }
-      let state = "\(own.isActive ? "is in" : "is changing to") \(terms.view) \(own.view.name)"
-      let reason = own.view < view ? world.progress().first.map { lines($0.reason) } ?? [] : []
+      let state =
+        "\(status.isActive ? "is in" : "is changing to") \(terms.view) \(status.view.name)"
+      let reason = status.view < view ? world.progress().first.map { lines($0.reason) } ?? [] : []
       let colon: String = reason.isEmpty ? "" : ":"
       return ["\(replica) \(state)\(colon)"] + reason.map { "  " + $0 }
     case .stable(_, let scope):
-      guard let replica = failing(condition, scope, in: world), let own = world.pbft(replica) else {
+      guard let replica = failingReplica(condition, scope, in: world),
+        let state = world.pbft(replica)
+      else {
         return []
       }
-      let tally = world.nextCheckpoint(at: own)
-      let held = tally.map {
+      let nextCheckpoint = world.nextCheckpoint(at: state)
+      let checkpointNote = nextCheckpoint.map {
         "; it has \($0.tally.have) of \($0.tally.need) required CHECKPOINTs for "
           + "\($0.sequence.label)"
       }
       return [
-        "\(replica)'s last stable checkpoint is at \(own.low.label)\(held ?? "")"
+        "\(replica)'s last stable checkpoint is at \(state.low.label)\(checkpointNote ?? "")"
       ]
     case .value(let key, _, let scope):
-      guard let replica = failing(condition, scope, in: world) else { return [] }
+      guard let replica = failingReplica(condition, scope, in: world) else { return [] }
       let value = world.state(of: replica).store[key]
-      return ["\(replica) has \(value.map { "\(key) = \(written($0))" } ?? "no value for \(key)")"]
+      return [
+        "\(replica) has \(value.map { "\(key) = \(quotedIfNeeded($0))" } ?? "no value for \(key)")"
+      ]
     case .refused(let rule, let scope):
       let others: [Condition] = [.nothingNew(rule, scope), .notYet(rule, scope)]
       return others.filter(world.holds).map {
@@ -64,11 +69,11 @@ extension EventFormatter {
 
   /// Explains why sequence number `n` has not reached a milestone at a replica in `scope`, or names
   /// the other request that it holds.
-  private func cell(
+  private func whyNotReached(
     _ milestone: Milestone?, _ n: SequenceNumber, _ scope: Scope, _ condition: Condition,
     _ name: DigestName?, in world: World
   ) -> [String] {
-    guard let milestone, n > .zero, let replica = failing(condition, scope, in: world) else {
+    guard let milestone, n > .zero, let replica = failingReplica(condition, scope, in: world) else {
       return []
     }
     if name != nil, world.hasReached(milestone, n, at: replica) {
@@ -76,16 +81,17 @@ extension EventFormatter {
         ["\(replica) has \(self.name(of: $0)) at \(n.label)"]
       } ?? []
     }
-    return answer(.cell(replica, milestone, n), in: world)
+    return answer(.milestone(replica, milestone, n), in: world)
   }
 
   /// Returns the replica that `scope` names, or else the first correct replica at which the
   /// condition is false.
-  private func failing(_ condition: Condition, _ scope: Scope, in world: World) -> ReplicaID? {
+  private func failingReplica(_ condition: Condition, _ scope: Scope, in world: World) -> ReplicaID?
+  {
     if case .replica(let replica) = scope {
       return replica.index < world.machines.count ? replica : nil
     }
-    return world.correct.first { !world.holds(condition.about($0)) }
+    return world.correct.first { !world.holds(condition.applied(to: $0)) }
   }
 
   /// Explains why a condition that was expected to be false is true.
@@ -94,14 +100,14 @@ extension EventFormatter {
     case .violated(let invariant):
       return world.violations(of: invariant).first.map { [sentence($0)] } ?? []
     case .phase(let phase, let n, _, .replica(let replica)) where n > .zero:
-      guard let milestone = Milestone.allCases.first(where: { $0.word == phase.word }),
+      guard let milestone = Milestone.allCases.first(where: { $0.name == phase.word }),
         world.hasReached(milestone, n, at: replica)
       else { return [] }
-      return answer(.cell(replica, milestone, n), in: world)
+      return answer(.milestone(replica, milestone, n), in: world)
     case .executed(let n, _, .replica(let replica)) where n > .zero:
-      return answer(.cell(replica, .executed, n), in: world)
-    case .and(let one, _): return whyTrue(one, in: world)
-    case .or(let one, let other): return whyTrue(world.holds(one) ? one : other, in: world)
+      return answer(.milestone(replica, .executed, n), in: world)
+    case .and(let left, _): return whyTrue(left, in: world)
+    case .or(let left, let right): return whyTrue(world.holds(left) ? left : right, in: world)
     default: return []
     }
   }
@@ -113,23 +119,25 @@ extension EventFormatter {
   ///
   /// The view, the last executed sequence number and h never decrease (§4.2, §4.3, §4.4), except
   /// after a restart with an empty disk.
-  package func whyPassed(_ condition: Condition, in world: World) -> String? {
+  package func whyUnreachable(_ condition: Condition, in world: World) -> String? {
     if !world.supports(.inspection) || world.holds(condition) { return nil }
     switch condition {
-    case .and(let one, let other):
-      return whyPassed(one, in: world) ?? whyPassed(other, in: world)
-    case .or(let one, let other):
-      guard whyPassed(other, in: world) != nil else { return nil }
-      return whyPassed(one, in: world)
+    case .and(let left, let right):
+      return whyUnreachable(left, in: world) ?? whyUnreachable(right, in: world)
+    case .or(let left, let right):
+      guard whyUnreachable(right, in: world) != nil else { return nil }
+      return whyUnreachable(left, in: world)
     case .measure(let measure, let relation, let wanted, let scope) where relation != .atLeast:
-      return passed(scope, in: world) { own in
-        let (now, place) =
+      return blockingReason(scope, in: world) { summary in
+        let (current, target) =
           switch measure {
-          case .executed: (own.lastExecuted.number, "seq \(wanted)")
-          case .view, .changing: (own.view.number, "view \(View(wanted).name)")
-          case .stable: (own.watermarks?.lowerBound.number ?? 0, "the checkpoint at seq \(wanted)")
+          case .executed: (summary.lastExecuted.number, "seq \(wanted)")
+          case .view, .changing: (summary.view.number, "view \(View(wanted).name)")
+          case .stable:
+            (summary.watermarks?.lowerBound.number ?? 0, "the checkpoint at seq \(wanted)")
           }
-        return now > wanted ? "\(own.id) is already past \(place) and will not go back" : nil
+        return current > wanted
+          ? "\(summary.id) is already past \(target) and will not go back" : nil
       }
     case .not(.violated):
       return "an invariant has already been violated"
@@ -141,7 +149,7 @@ extension EventFormatter {
   ///
   /// One replica with a reason rules out `.allCorrect`; `.anyCorrect` needs a reason from every
   /// correct replica.
-  private func passed(
+  private func blockingReason(
     _ scope: Scope, in world: World, _ reason: (ReplicaSummary) -> String?
   ) -> String? {
     switch scope {

@@ -20,7 +20,7 @@ extension EventFormatter {
         case .fastReads: "a fast read must see every accepted write, so each result needs"
         case .setting: "with replies=quorum, each result needs"
         }
-      return cluster.counted("\(why) 2f + 1 matching replies")
+      return cluster.replacingFormulas(in: "\(why) 2f + 1 matching replies")
     case .mixedViews(let client, let views):
       return "\(client) has tentative replies from views \(Self.list(views.map(\.name))), and only "
         + "those of one view count together"
@@ -86,7 +86,7 @@ extension EventFormatter {
       return "\(replica) cannot verify the request in the PRE-PREPARE for \(n.label), and "
         + vouching(backups: have - 1, missing: max(need - have, 1))
     case .newViewWaits(let primary, let view, let obstacle):
-      return "\(primary), the primary of view \(view.name), \(predicate(obstacle))"
+      return "\(primary), the primary of view \(view.name), \(verbPhrase(obstacle))"
         + details(obstacle)
     case .acknowledgements(let author, let primary, let have, let need):
       return "\(primary) has \(have) of \(need) required VIEW-CHANGE-ACK\(need == 1 ? "" : "s") "
@@ -102,17 +102,17 @@ extension EventFormatter {
   /// Describes how many replicas vouch for a request and how many PREPAREs are missing, counted as
   /// on the Quorums tab.
   private func vouching(backups: Int, missing: Int) -> String {
-    let who: String =
+    let vouchers: String =
       backups == 0
       ? "the primary vouches" : "the primary and \(backups) backup\(backups == 1 ? "" : "s") vouch"
     let votes: String =
       missing == 1 ? "PREPARE from another backup is" : "PREPAREs from other backups are"
-    return "only \(who) for it; \(missing) \(backups == 0 ? "" : "more ")\(votes) needed"
+    return "only \(vouchers) for it; \(missing) \(backups == 0 ? "" : "more ")\(votes) needed"
   }
 
   /// Describes why a new primary cannot send NEW-VIEW yet, as a verb phrase to follow the primary's
   /// name.
-  func predicate(_ obstacle: NewViewObstacle) -> String {
+  func verbPhrase(_ obstacle: NewViewObstacle) -> String {
     switch obstacle {
     case .acknowledgements(let have, let need):
       "has \(have) of \(need) required acknowledged VIEW-CHANGEs"
@@ -137,9 +137,9 @@ extension EventFormatter {
           shortages.append(
             "\(candidate.vouchers.count) of \(vouchers) required replicas vouch for \(claim)")
         }
-        if candidate.unopposed.count < quorum {
+        if candidate.nonConflictingReplicas.count < quorum {
           shortages.append(
-            "\(candidate.unopposed.count) of \(quorum) required replicas have no conflict with \(claim)"
+            "\(candidate.nonConflictingReplicas.count) of \(quorum) required replicas have no conflict with \(claim)"
           )
         }
       }

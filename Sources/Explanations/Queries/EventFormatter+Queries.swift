@@ -7,7 +7,7 @@ package import Simulation
 extension EventFormatter {
   /// Answers a query with one reason per line, indenting each cause below its effect.
   package func answer(_ query: Query, in world: World) -> [String] {
-    guard world.supports(.inspection) else { return [world.refusalForGuests] }
+    guard world.supports(.inspection) else { return [world.pbftOnlyMessage] }
     switch query {
     case .progress:
       let lines = world.progress().flatMap(lines)
@@ -15,16 +15,16 @@ extension EventFormatter {
     case .client(let client):
       let lines = world.progress().filter { $0.request.client == client }.flatMap(lines)
       return lines.isEmpty ? ["\(client) has no outstanding request"] : lines
-    case .cell(let replica, let milestone, let n):
+    case .milestone(let replica, let milestone, let n):
       guard replica.index < world.machines.count else { return ["there is no replica \(replica)"] }
       guard let reason = world.whyNot(milestone, n, at: replica) else {
         return [
-          world.pbft(replica).map { reached(milestone, n, $0) }
-            ?? "\(replica) has \(milestone.word) \(n.label)\(holding(n, at: replica, in: world))"
+          world.pbft(replica).map { whyReached(milestone, n, $0) }
+            ?? "\(replica) has \(milestone.name) \(n.label)\(digestSuffix(n, at: replica, in: world))"
         ]
       }
       let remedies = world.remedies(for: reason, milestone, n, at: replica)
-      return ["\(replica) has not \(milestone.word) \(n.label)\(Self.act(remedies)):"]
+      return ["\(replica) has not \(milestone.name) \(n.label)\(Self.suggestion(remedies)):"]
         + lines(reason, remedies).map { "  " + $0 }
     }
   }
@@ -38,8 +38,10 @@ extension EventFormatter {
   }
 
   /// Suggests the first remedy as a suffix in parentheses; empty if there is no remedy.
-  private static func act(_ remedies: Remedies) -> String {
-    remedies.acts.first.map { " (\(remedies.isEnough ? "try " : "start with ")`\($0.text)`)" } ?? ""
+  private static func suggestion(_ remedies: Remedies) -> String {
+    remedies.commands.first.map {
+      " (\(remedies.isFirstSufficient ? "try " : "start with ")`\($0.text)`)"
+    } ?? ""
   }
 
   /// Formats a chain of reasons as lines.
@@ -48,9 +50,10 @@ extension EventFormatter {
   /// disabled.
   package func lines(_ reason: Reason, _ remedies: Remedies) -> [String] {
     let lines = lines(reason)
-    guard case .rule(let rule, isOn: true)? = remedies.acts.first else { return lines }
-    let off = self.lines(Reason(.ruleOff(rule), remedy: remedies.acts.first))[0]
-    return lines.contains { $0.hasSuffix(off) } ? lines : lines + ["  " + off]
+    guard case .rule(let rule, isOn: true)? = remedies.commands.first else { return lines }
+    let disabledRuleLine = self.lines(Reason(.ruleOff(rule), remedy: remedies.commands.first))[0]
+    return lines.contains { $0.hasSuffix(disabledRuleLine) }
+      ? lines : lines + ["  " + disabledRuleLine]
   }
 
   private func lines(_ waiting: WaitingRequest) -> [String] {
@@ -58,16 +61,16 @@ extension EventFormatter {
   }
 
   /// Names the digest that a replica holds at sequence number `n`, as a suffix such as ` (A)`.
-  private func holding(_ n: SequenceNumber, at replica: ReplicaID, in world: World) -> String {
+  private func digestSuffix(_ n: SequenceNumber, at replica: ReplicaID, in world: World) -> String {
     world.digest(at: n, of: replica).map { " (\(name(of: $0)))" } ?? ""
   }
 
   /// Explains how a replica reached a milestone for `n`, from the messages that are still in its
   /// log.
-  private func reached(
+  private func whyReached(
     _ milestone: Milestone, _ n: SequenceNumber, _ replica: Replica
   ) -> String {
-    let done = "\(replica.id) has \(milestone.word) \(n.label)"
+    let statement = "\(replica.id) has \(milestone.name) \(n.label)"
     guard n > replica.low else {
       return
         "\(replica.id) has discarded the messages for \(n.label), because its stable checkpoint "
@@ -78,31 +81,31 @@ extension EventFormatter {
       replica.settings.forwardsDecisions && n <= replica.lastExecuted
       && replica.phase(of: n) < .committed
     guard let slot = replica.log[n], let accepted = slot.prePrepare, !hasSkippedVotes else {
-      return "\(done); its last executed sequence number is \(replica.lastExecuted.number)"
+      return "\(statement); its last executed sequence number is \(replica.lastExecuted.number)"
     }
     let proposal = "\(name(of: accepted.digest)) in \(label(accepted.view))"
     func withVotes(_ kind: String, _ voters: [ReplicaID], _ need: VoteRequirement, _ rule: Rule)
       -> String
     {
       let votes = "\(kind)s from \(Self.list(voters.sorted()))"
-      if voters.count < need.now {
+      if voters.count < need.effectiveCount {
         let isOff = replica.settings.rulesOff.contains(rule)
         let note: String =
           isOff ? " with only \(votes), because the rule \(rule.name) is disabled" : ""
-        return "\(done) (\(proposal))\(note)"
+        return "\(statement) (\(proposal))\(note)"
       }
-      return "\(done) (\(proposal)): it has \(votes) (\(need) needed)"
+      return "\(statement) (\(proposal)): it has \(votes) (\(need) needed)"
     }
     let settings = replica.settings
     switch milestone {
-    case .logged, .accepted, .chosen: return done
-    case .prePrepared: return "\(done): \(accepted.replica) proposed \(proposal)"
+    case .logged, .accepted, .chosen: return statement
+    case .prePrepared: return "\(statement): \(accepted.replica) proposed \(proposal)"
     case .prepared:
       let voters = slot.prepares.filter { $0.digest == accepted.digest }.map(\.replica)
-      return withVotes("PREPARE", voters, settings.need(.prepares), .prepared)
+      return withVotes("PREPARE", voters, settings.voteRequirement(for: .prepares), .prepared)
     case .committed, .executed:
       let voters = slot.commits.filter { $0.digest == accepted.digest }.map(\.replica)
-      return withVotes("COMMIT", voters, settings.need(.quorum), .committed)
+      return withVotes("COMMIT", voters, settings.voteRequirement(for: .quorum), .committed)
     }
   }
 }

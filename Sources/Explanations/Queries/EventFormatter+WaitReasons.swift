@@ -18,9 +18,9 @@ extension EventFormatter {
 
   /// Describes a reason without its causes, and suggests the first helpful command from the reason
   /// or its causes.
-  package func head(_ reason: Reason) -> String {
+  package func headline(_ reason: Reason) -> String {
     let head = clauses(of: Reason(reason.fact), under: nil).map(\.text).joined()
-    let remedy = reason.remedies.first(where: Self.isWorthSaying)
+    let remedy = reason.remedies.first(where: Self.isWorthSuggesting)
     return head + (remedy.map { " (try `\($0.text)`)" } ?? "")
   }
 
@@ -29,15 +29,15 @@ extension EventFormatter {
     switch fact {
     case .requestMissing(let request, let primary, _):
       "\(terms.primary) \(primary) has not received \(request)"
-    case .primary(let primary, _, let trouble):
-      "\(terms.primary) \(primary) \(self.trouble(trouble))"
+    case .primary(let primary, _, let problem):
+      "\(terms.primary) \(primary) \(self.describe(problem))"
     case .notProposed(let primary, _, let n):
       "\(terms.primary) \(primary) has not proposed \(n.label)"
     case .viewChanges(let replica, _, isPrimary: true, let have, let need):
-      "\(replica) has \(Self.share(have, of: need, .viewChange))"
+      "\(replica) has \(Self.tallyText(have, of: need, .viewChange))"
     case .election(let kind, _, let replica, let have, let need):
-      "\(replica) has \(Self.share(have, of: need, kind))"
-    case .newViewWaits(let primary, _, let obstacle): "\(primary) \(predicate(obstacle))"
+      "\(replica) has \(Self.tallyText(have, of: need, kind))"
+    case .newViewWaits(let primary, _, let obstacle): "\(primary) \(verbPhrase(obstacle))"
     default: clause(fact, under: nil)
     }
   }
@@ -45,14 +45,14 @@ extension EventFormatter {
   /// Describes a request's progress at a replica's second instance, as in `R0' has proposed the
   /// request as seq 1`.
   package func sentence(_ copy: TwinProgress) -> String {
-    let done =
+    let progress =
       switch copy.progress {
       case .none, .received: "received the request"
       case .reached(.prePrepared, let n) where copy.isPrimary: "proposed the request as \(n.label)"
       case .reached(let phase, let n): "\(phase.word) the request at \(n.label)"
       case .executed: "executed the request"
       }
-    return "\(copy.replica)' has \(done)"
+    return "\(copy.replica)' has \(progress)"
   }
 
   /// Formats a reason as lines, indenting each cause below its effect.
@@ -63,44 +63,47 @@ extension EventFormatter {
   /// Flattens a reason and its causes into clauses, omitting any repeated reason together with its
   /// causes.
   private func clauses(of reason: Reason, under parent: Reason.Fact?) -> [Clause] {
-    var found: [Clause] = []
-    add(reason, under: parent, depth: 0, to: &found)
-    return found
+    var clauses: [Clause] = []
+    add(reason, under: parent, depth: 0, to: &clauses)
+    return clauses
   }
 
   private typealias Clause = (text: String, depth: Int, isExplained: Bool)
 
   private func add(
-    _ reason: Reason, under parent: Reason.Fact?, depth: Int, to found: inout [Clause]
+    _ reason: Reason, under parent: Reason.Fact?, depth: Int, to clauses: inout [Clause]
   ) {
     // Skip "has not reached this phase" if its only cause is a vote count, which implies it.
     if case .notYet(let replica, _, _) = reason.fact, reason.causes.count == 1,
       case .votes(_, _, replica, _, _) = reason.causes[0].fact
     {
-      return add(reason.causes[0], under: parent, depth: depth, to: &found)
+      return add(reason.causes[0], under: parent, depth: depth, to: &clauses)
     }
-    var text = clause(reason.fact, under: parent) + choice(reason)
-    if let remedy = reason.remedy, Self.isWorthSaying(remedy) { text += " (try `\(remedy.text)`)" }
+    var text = clause(reason.fact, under: parent) + sufficientVotersSuffix(reason)
+    if let remedy = reason.remedy, Self.isWorthSuggesting(remedy) {
+      text += " (try `\(remedy.text)`)"
+    }
     // Repeat a clause only if it appeared without causes earlier and has causes here.
-    guard !found.contains(where: { $0.text == text && ($0.isExplained || reason.causes.isEmpty) })
+    guard !clauses.contains(where: { $0.text == text && ($0.isExplained || reason.causes.isEmpty) })
     else { return }
-    found.append((text, depth, !reason.causes.isEmpty))
-    for cause in reason.causes { add(cause, under: reason.fact, depth: depth + 1, to: &found) }
+    clauses.append((text, depth, !reason.causes.isEmpty))
+    for cause in reason.causes { add(cause, under: reason.fact, depth: depth + 1, to: &clauses) }
   }
 
   /// Formats a message count, as in `1 of 3 required COMMITs`.
-  private static func share(_ have: Int, of need: Int, _ kind: Message.Kind) -> String {
+  private static func tallyText(_ have: Int, of need: Int, _ kind: Message.Kind) -> String {
     "\(have) of \(need) required \(need == 1 ? kind.rawValue : kind.plural)"
   }
 
   /// Returns a suffix such as `; any 2 of R0, R1 and R3 would be enough` if only some of the
   /// missing votes are needed.
-  private func choice(_ reason: Reason) -> String {
+  private func sufficientVotersSuffix(_ reason: Reason) -> String {
     let missing: Int
-    var counter: ReplicaID?
+    var recipient: ReplicaID?
     var causes = reason.causes
     switch reason.fact {
-    case .votes(_, _, let replica, let have, let need): (missing, counter) = (need - have, replica)
+    case .votes(_, _, let replica, let have, let need):
+      (missing, recipient) = (need - have, replica)
     case .viewChanges(_, _, _, let have, let need):
       missing = need - have
       // Views never decrease, so a replica in a later view will not request this view.
@@ -108,7 +111,7 @@ extension EventFormatter {
     default: return ""
     }
     // A set, because two messages from the same sender may be in flight.
-    let senders = Set(causes.compactMap { Self.sender($0, to: counter) })
+    let senders = Set(causes.compactMap { Self.missingVoter($0, to: recipient) })
     guard missing > 0, senders.count > missing else { return "" }
     let list = Self.list(senders.sorted())
     return missing == 1
@@ -118,10 +121,10 @@ extension EventFormatter {
 
   /// Returns the replica whose missing vote `cause` explains; nil for other causes, such as a vote
   /// for another request.
-  private static func sender(_ cause: Reason, to counter: ReplicaID?) -> ReplicaID? {
+  private static func missingVoter(_ cause: Reason, to recipient: ReplicaID?) -> ReplicaID? {
     switch cause.fact {
     // The voter has not yet received the message that it would vote on.
-    case .message(_, .replica(counter), .replica(let voter), _): voter
+    case .message(_, .replica(recipient), .replica(let voter), _): voter
     case .message(_, .replica(let replica), _, _), .down(let replica), .recovering(let replica),
       .misbehaves(let replica, _),
       .notYet(let replica, _, _), .elsewhere(let replica, _, _), .notAsked(let replica, _),
@@ -133,29 +136,29 @@ extension EventFormatter {
   }
 
   /// Returns false for `run`, which only lets time pass and so needs no suggestion.
-  private static func isWorthSaying(_ remedy: Command) -> Bool {
+  private static func isWorthSuggesting(_ remedy: Command) -> Bool {
     if case .run = remedy { false } else { true }
   }
 
   private func clause(_ fact: Reason.Fact, under parent: Reason.Fact?) -> String {
     switch fact {
     case .replies(let client, let have, let need):
-      "\(client) has \(Self.share(have, of: need, .reply))"
+      "\(client) has \(Self.tallyText(have, of: need, .reply))"
     case .requestMissing(let request, let primary, let view):
-      "\(leads(primary, view)) has not received \(request)"
-    case .primary(let primary, let view, let trouble):
-      "\(leads(primary, view)) \(self.trouble(trouble))"
+      "\(primaryPhrase(primary, view)) has not received \(request)"
+    case .primary(let primary, let view, let problem):
+      "\(primaryPhrase(primary, view)) \(self.describe(problem))"
     case .nobodySuspects(let replicas):
       "no view-change timer is running, because \(Self.list(replicas)) "
         + "\(replicas.count == 1 ? "has" : "have") not received the request"
-    case .message(let kind, let from, let to, let trace):
-      clause(kind, from, to, trace, under: parent)
+    case .message(let kind, let from, let to, let problem):
+      clause(kind, from, to, problem, under: parent)
     case .down(let replica): "\(replica) has crashed"
     case .recovering(let replica): "\(replica) is recovering its state"
-    case .misbehaves(let replica, let misbehaviour): "\(replica) \(verb(misbehaviour))"
+    case .misbehaves(let replica, let fault): "\(replica) \(verb(fault))"
     case .timer(let owner, let name, let due):
       "\(owner)'s \(name.word) timer expires at \(seconds(due))"
-    case .noTimer(let owner, let name, let why): idle(owner, name, why)
+    case .noTimer(let owner, let name, let why): idleTimerClause(owner, name, why)
     case .nothingRequested: "no client has sent another request"
     case .ruleOff(let rule): "the rule \(rule.name) is disabled"
     case .apart(let replica, let peer): "\(peer) talks only to the second copy of \(replica)"
@@ -168,24 +171,24 @@ extension EventFormatter {
     case .hasLeft(let replica, let epoch):
       "\(replica) is not a member in epoch \(epoch), so it no longer executes requests"
     case .election(let kind, let view, let replica, let have, let need):
-      "\(leads(replica, view)) has \(Self.share(have, of: need, kind))"
+      "\(primaryPhrase(replica, view)) has \(Self.tallyText(have, of: need, kind))"
     case .split: "the link faults prevent any new request from committing"
     case .next(let due): "the next event is at \(seconds(due))"
-    case .viewChanges, .notAsked, .elsewhere, .awaitsNewView, .fewActive: view(fact)
-    default: optimisationClause(fact) ?? number(fact)
+    case .viewChanges, .notAsked, .elsewhere, .awaitsNewView, .fewActive: viewClause(fact)
+    default: optimisationClause(fact) ?? sequenceClause(fact)
     }
   }
 
-  private func number(_ fact: Reason.Fact) -> String {
+  private func sequenceClause(_ fact: Reason.Fact) -> String {
     switch fact {
     case .votes(let kind, let n, let replica, let have, let need):
-      "\(replica) has \(Self.share(have, of: need, kind)) for \(n.label)"
+      "\(replica) has \(Self.tallyText(have, of: need, kind)) for \(n.label)"
     case .notYet(let replica, let milestone, let n):
-      "\(replica) has not \(milestone.word) \(n.label)"
+      "\(replica) has not \(milestone.name) \(n.label)"
     case .votedOtherwise(let replica, let n):
       "\(replica) has accepted a different request for \(n.label)"
     case .notProposed(let primary, let view, let n):
-      "\(leads(primary, view)) has not proposed \(n.label)"
+      "\(primaryPhrase(primary, view)) has not proposed \(n.label)"
     case .requestsUnknown(let replica, let n):
       "\(replica) has only the digest for \(n.label) and is fetching the requests"
     case .waitsForLower(let replica, let n, let lower):
@@ -200,7 +203,8 @@ extension EventFormatter {
         + "seq \(executed.number + assignAhead)"
     case .transfer(let replica, let n, let source, let attempt):
       "\(replica) is fetching the state at \(n.label) from \(source)"
-        + (attempt == 1 || settings.restores(.askingOneSourceAtATime) ? "" : " or any other holder")
+        + (attempt == 1 || settings.usesLegacy(.askingOneSourceAtATime)
+          ? "" : " or any other holder")
         + " (attempt \(attempt))"
     case .outdated(let replica, let n, let checkpoint, let holder, let isKnown):
       "\(holder) has discarded \(n.label), so \(replica) needs the state of \(holder)'s stable "
@@ -210,15 +214,15 @@ extension EventFormatter {
     }
   }
 
-  private func view(_ fact: Reason.Fact) -> String {
+  private func viewClause(_ fact: Reason.Fact) -> String {
     switch fact {
     case .viewChanges(let replica, let view, let isPrimary, let have, let need):
-      (isPrimary ? leads(replica, view) : "\(replica)")
-        + " has \(Self.share(have, of: need, .viewChange))"
+      (isPrimary ? primaryPhrase(replica, view) : "\(replica)")
+        + " has \(Self.tallyText(have, of: need, .viewChange))"
         + (isPrimary ? "" : " for view \(view.name) or later")
     case .notAsked(let replica, let view):
       "\(replica) has not started a view change to view \(view.name)"
-    case .elsewhere(let replica, let view, let isActive): whereabouts(replica, view, isActive)
+    case .elsewhere(let replica, let view, let isActive): viewStatusClause(replica, view, isActive)
     case .awaitsNewView(let replica, let view, let primary):
       "\(replica) is waiting for \(primary)'s NEW-VIEW for view \(view.name)"
     case .fewActive(let view, let have, let need):
@@ -228,39 +232,40 @@ extension EventFormatter {
     }
   }
 
-  private func leads(_ primary: ReplicaID, _ view: View) -> String {
+  private func primaryPhrase(_ primary: ReplicaID, _ view: View) -> String {
     "\(primary), the \(terms.viewOwner) of \(label(view)),"
   }
 
-  private func whereabouts(_ replica: ReplicaID, _ view: View, _ isActive: Bool) -> String {
+  private func viewStatusClause(_ replica: ReplicaID, _ view: View, _ isActive: Bool) -> String {
     "\(replica) is \(isActive ? "in" : "changing to") \(terms.view) \(view.name)"
   }
 
-  private func trouble(_ trouble: Reason.PrimaryProblem) -> String {
-    switch trouble {
+  private func describe(_ problem: Reason.PrimaryProblem) -> String {
+    switch problem {
     case .crashed: "has crashed"
     case .recovering: "is recovering and needs the log of another primary"
     case .steppedDown: "has stepped down"
-    case .misbehaves(let misbehaviour): verb(misbehaviour)
+    case .misbehaves(let fault): verb(fault)
     case .elsewhere(let view, let isActive):
       "is \(isActive ? "in" : "changing to") \(terms.view) \(view.name)"
     }
   }
 
-  private func idle(_ owner: Principal, _ name: TimerName, _ why: Reason.TimerIdleReason) -> String
+  private func idleTimerClause(_ owner: Principal, _ name: TimerName, _ why: Reason.TimerIdleReason)
+    -> String
   {
     let timer = "\(owner)'s \(name.word) timer is not running"
     return switch why {
-    case .rests(let rest): "\(timer): \(self.why(rest))"
+    case .rests(let reason): "\(timer): \(self.why(reason))"
     case .unaware: "\(timer): \(owner) does not know that it is missing anything"
     }
   }
 
   /// Why a view-change timer does not run: `no request is waiting`.
-  package func why(_ rest: TimerState.InactiveReason) -> String {
+  package func why(_ reason: TimerState.InactiveReason) -> String {
     let f = cluster.faultsTolerated
     let fewer = f == 1 ? "no other replica has" : "fewer than f = \(f) other replicas have"
-    return switch rest {
+    return switch reason {
     case .leads: "it is the primary, and \(fewer) requested a later view"
     case .nothingWaits: "no request is waiting"
     case .earlierRequestMissing: "an earlier request from the same client has not arrived"
@@ -275,27 +280,28 @@ extension EventFormatter {
   /// Describes a missing message, shortened to `R2's COMMIT` if the parent fact already names the
   /// recipient.
   private func clause(
-    _ kind: Message.Kind, _ from: Principal, _ to: Principal, _ trace: Reason.DeliveryProblem,
+    _ kind: Message.Kind, _ from: Principal, _ to: Principal, _ problem: Reason.DeliveryProblem,
     under parent: Reason.Fact?
   ) -> String {
-    let what =
-      Self.isSaid(kind, by: parent)
+    let message =
+      Self.isRecipientNamed(of: kind, by: parent)
       ? "\(from)'s \(kind.rawValue)" : "\(kind.rawValue) from \(from) to \(to)"
-    return switch trace {
-    case .copy(.onItsWay(let due), let id): "\(what) (#\(id ?? 0)) arrives at \(seconds(due))"
-    case .copy(.held, let id): "\(what) (#\(id ?? 0)) is held back"
-    case .copy(.judged(let finding), _): "\(what) was rejected: \(sentence(finding))"
-    case .copy: "\(what) is lost"
-    case .heldOnLink: "\(what) is held back on link \(from)>\(to)"
-    case .cut(let ofSome):
-      "\(what) is lost, because link \(from)>\(to) is cut" + (ofSome ? " for such messages" : "")
-    case .lossy(let percent, let ofSome):
-      "\(what) is lost on link \(from)>\(to), which loses \(percent)%"
-        + (ofSome ? " of such messages" : " of its messages")
+    return switch problem {
+    case .copy(.onItsWay(let due), let id): "\(message) (#\(id ?? 0)) arrives at \(seconds(due))"
+    case .copy(.held, let id): "\(message) (#\(id ?? 0)) is held back"
+    case .copy(.judged(let result), _): "\(message) was rejected: \(sentence(result))"
+    case .copy: "\(message) is lost"
+    case .heldOnLink: "\(message) is held back on link \(from)>\(to)"
+    case .cut(let isFiltered):
+      "\(message) is lost, because link \(from)>\(to) is cut"
+        + (isFiltered ? " for such messages" : "")
+    case .lossy(let percent, let isFiltered):
+      "\(message) is lost on link \(from)>\(to), which loses \(percent)%"
+        + (isFiltered ? " of such messages" : " of its messages")
     }
   }
 
-  private static func isSaid(_ kind: Message.Kind, by parent: Reason.Fact?) -> Bool {
+  private static func isRecipientNamed(of kind: Message.Kind, by parent: Reason.Fact?) -> Bool {
     switch parent {
     case .votes(kind, _, _, _, _): true
     case .viewChanges: kind == .viewChange

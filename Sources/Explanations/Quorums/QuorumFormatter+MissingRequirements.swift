@@ -6,19 +6,23 @@ internal import Simulation
 extension QuorumFormatter {
   /// Describes what a replica still needs for sequence number `n`, for each instance if the replica
   /// runs twice.
-  package func lacks(_ id: ReplicaID, of n: SequenceNumber) -> String {
-    table.columns.indices.filter { table.columns[$0].replica == id }.map { place in
-      let column = table.columns[place]
+  package func missingRequirements(at id: ReplicaID, for n: SequenceNumber) -> String {
+    table.columns.indices.filter { table.columns[$0].replica == id }.map { columnIndex in
+      let column = table.columns[columnIndex]
       let isDown = world.isCrashed(column.replica)
-      return "\(column.name)\(isDown ? " (crashed)" : "") \(lack(of: n, place))"
+      return "\(column.name)\(isDown ? " (crashed)" : "") \(missingRequirement(of: n, columnIndex))"
     }.joined(separator: ". ")
   }
 
-  private func lack(of n: SequenceNumber, _ place: Int) -> String {
-    let column = table.columns[place]
-    let accepted = column.accepted.map(letter) ?? "nothing"
-    func need(_ step: VoteRequirement.Step) -> VoteRequirement { world.settings(at: n).need(step) }
-    let progress: SequenceProgress? = world.holder(of: column).map { world.progress(of: n, at: $0) }
+  private func missingRequirement(of n: SequenceNumber, _ columnIndex: Int) -> String {
+    let column = table.columns[columnIndex]
+    let accepted = column.acceptedDigest.map(requestLabel) ?? "nothing"
+    func need(_ step: VoteRequirement.Step) -> VoteRequirement {
+      world.settings(at: n).voteRequirement(for: step)
+    }
+    let progress: SequenceProgress? = world.replicaState(of: column).map {
+      world.progress(of: n, at: $0)
+    }
     let tentative: String =
       switch progress?.remark {
       case .tentative: "has executed \(n.label) tentatively and "
@@ -29,7 +33,7 @@ extension QuorumFormatter {
       "has executed \(n.label)"
       + (progress?.remark == .forwarded ? " after f + 1 matching DECIDED messages" : "")
     switch world.missingRequirement(of: n, in: column) {
-    case .noMember(let members):
+    case .notMember(let members):
       return "is not a member of epoch \(members.epoch), the membership that orders \(n.label)"
     case .state(let checkpoint):
       return
@@ -40,71 +44,72 @@ extension QuorumFormatter {
         "has discarded its messages for \(n.label), because checkpoint \(proof.sequence.number) is stable, "
         + "with CHECKPOINTs from \(signers.joined(separator: ", ")) (section 4.3)"
     case .executedOther(let other):
-      return "executed \(letter(other)) at \(n.label), although it has now accepted \(accepted)"
+      return
+        "executed \(requestLabel(other)) at \(n.label), although it has now accepted \(accepted)"
     case .nothing: return executed
     case .checkpoints:
-      return "\(executed) and has \(column.checkpoints.have) of \(need(.stable).now) "
+      return "\(executed) and has \(column.checkpoints.have) of \(need(.stable).effectiveCount) "
         + "CHECKPOINTs for \(table.checkpoint.label)"
-        + reasons(table.checkpoints, place)
+        + reasons(table.checkpoints, columnIndex)
     case .proposal:
       if progress?.remark == .unverified, let votes = progress?.votes {
         return "cannot verify the client's MAC in the PRE-PREPARE, and has \(votes.have) of "
           + "\(votes.need) PREPAREs (f) that would vouch for the request"
       }
       return tentative + "needs the view \(column.view.name) PRE-PREPARE"
-        + reasons(table.proposals, place)
+        + reasons(table.proposals, columnIndex)
     case .requests:
       return "has only the digest of \(accepted) and is fetching the request"
     case .votes(let kind):
       let tally = column.tally(kind)
       // During a view change, a replica accepts only CHECKPOINT, VIEW-CHANGE and NEW-VIEW (§4.4).
-      let next: View = world.holder(of: column)?.view ?? column.view
-      if case .rolledBack(let left)? = progress?.remark, !column.isActive {
-        return "has rolled back \(n.label) and left view \(left.name). "
+      let next: View = world.replicaState(of: column)?.view ?? column.view
+      if case .rolledBack(let previousView)? = progress?.remark, !column.isActive {
+        return "has rolled back \(n.label) and left view \(previousView.name). "
           + "\(accepted) must prepare again in view \(next.name)"
       }
-      let leaving: String =
+      let viewChangeNote: String =
         column.isActive
         ? ""
         : ". \(column.name) is changing to view \(next.name) and accepts no votes (section 4.4)"
       let quorum: VoteRequirement = need(kind == .prepare ? .prepares : .quorum)
-      let total: String = quorum.isOfPaper ? "" : " (the quorum is \(quorum.threshold))"
+      let total: String = quorum.isStandard ? "" : " (the quorum is \(quorum.threshold))"
       let count: Int = tally.need - tally.have
       return tentative
         + "needs \(count) more \(kind.message.rawValue)\(count == 1 ? "" : "s") for \(accepted)"
-        + "\(total)\(reasons(table.block(kind), place))\(leaving)"
+        + "\(total)\(reasons(table.block(kind), columnIndex))\(viewChangeNote)"
     case .newView(let view):
       return "has committed \(accepted) and is waiting for the NEW-VIEW for view \(view.name)"
-    case .lower(let lower):
+    case .lowerSequence(let lower):
       return "has committed \(n.label) but must execute \(lower.label) first (section 4.2)"
     }
   }
 
   /// Lists the votes that a replica has not counted, with reasons, as in `. Missing: R1 R2 (voted
   /// for A), R0 (crashed)`.
-  private func reasons(_ block: QuorumBlock, _ place: Int) -> String {
-    let column = table.columns[place]
+  private func reasons(_ block: QuorumBlock, _ columnIndex: Int) -> String {
+    let column = table.columns[columnIndex]
     var groups: [(reason: String, names: [String])] = []
     // Votes in flight form one group, labelled with the earliest arrival.
-    let coming = block.rows.map { $0.statuses[place] }.filter {
-      $0.state.fate?.arrives != nil && !column.isLeftBehind(by: $0)
+    let inFlight = block.rows.map { $0.statuses[columnIndex] }.filter {
+      $0.state.deliveryStatus?.arrivalTime != nil && !column.isLeftBehind(by: $0)
         && !isForOtherRequest($0, column)
     }
     func order(_ voteStatus: VoteStatus) -> (Int, Int) {
-      (voteStatus.state.fate?.arrives?.microseconds ?? 0, voteStatus.copy ?? 0)
+      (voteStatus.state.deliveryStatus?.arrivalTime?.microseconds ?? 0, voteStatus.messageID ?? 0)
     }
-    if let first = coming.min(by: { order($0) < order($1) }),
-      let arrives = first.state.fate?.arrives
+    if let first = inFlight.min(by: { order($0) < order($1) }),
+      let arrival = first.state.deliveryStatus?.arrivalTime
     {
-      let next = coming.count > 1 ? "\(first.sender)'s " : ""
+      let next = inFlight.count > 1 ? "\(first.sender)'s " : ""
       groups.append(
         (
-          "in flight, \(next)#\(first.copy ?? 0) due at \(arrives.rounded) s",
-          coming.map(\.sender.description)
+          "in flight, \(next)#\(first.messageID ?? 0) due at \(arrival.rounded) s",
+          inFlight.map(\.sender.description)
         ))
     }
     for row in block.rows {
-      guard let reason = reason(row.statuses[place], column) else { continue }
+      guard let reason = reason(row.statuses[columnIndex], column) else { continue }
       if let index = groups.firstIndex(where: { $0.reason == reason }) {
         groups[index].names.append("\(row.sender)")
       } else {
@@ -112,13 +117,13 @@ extension QuorumFormatter {
       }
     }
     let missing: [String] = groups.map { "\($0.names.joined(separator: " ")) (\($0.reason))" }
-    let lead: String = block.voteKind == .prePrepare ? " from " : ". Missing: "
-    return missing.isEmpty ? "" : lead + missing.joined(separator: ", ")
+    let prefix: String = block.voteKind == .prePrepare ? " from " : ". Missing: "
+    return missing.isEmpty ? "" : prefix + missing.joined(separator: ", ")
   }
 
   private func isForOtherRequest(_ voteStatus: VoteStatus, _ column: QuorumColumn) -> Bool {
     (voteStatus.kind == .prepare || voteStatus.kind == .commit)
-      && voteStatus.digest != column.accepted
+      && voteStatus.digest != column.acceptedDigest
   }
 
   /// Returns a short reason why a vote is not counted, to follow its sender's name; nil if there is
@@ -137,21 +142,21 @@ extension QuorumFormatter {
     case .withoutRequests: return "sent only the digest"
     case .copy(.onItsWay) where isForOtherRequest(voteStatus, column):
       return "voted for \(voteStatus.digest.map(formatter.phrase) ?? "another request")"
-    case .copy(let fate): return reason(fate, voteStatus)
+    case .copy(let deliveryStatus): return reason(deliveryStatus, voteStatus)
     case .absent(let isSent):
-      return words(
+      return describe(
         table.missingVoteCause(of: voteStatus, isSent: isSent, in: column, world), voteStatus,
         column)
     }
   }
 
-  private func reason(_ fate: DeliveryStatus, _ voteStatus: VoteStatus) -> String? {
-    switch fate {
+  private func reason(_ deliveryStatus: DeliveryStatus, _ voteStatus: VoteStatus) -> String? {
+    switch deliveryStatus {
     case .onItsWay, .own: nil
-    case .held: "#\(voteStatus.copy ?? 0) held back"
-    case .judged(let finding):
-      finding.verdict == .refused
-        ? formatter.rejection(by: finding.rule) : "arrived too late"
+    case .held: "#\(voteStatus.messageID ?? 0) held back"
+    case .judged(let result):
+      result.verdict == .refused
+        ? formatter.rejection(by: result.rule) : "arrived too late"
     // A withheld message was never sent, so it is not described as lost.
     case .lost(.withheld): "withheld"
     case .lost(let loss): "lost, \(formatter.brief(loss))"
@@ -159,15 +164,15 @@ extension QuorumFormatter {
     }
   }
 
-  func words(_ absence: MissingVoteCause, _ voteStatus: VoteStatus, _ column: QuorumColumn)
+  func describe(_ cause: MissingVoteCause, _ voteStatus: VoteStatus, _ column: QuorumColumn)
     -> String
   {
-    switch absence {
+    switch cause {
     case .crashed: "crashed"
     case .misbehaves: "faulty"
     case .talksToOtherCopy: "connected to \(column.replica)\(column.isTwin ? "" : "'") only"
-    case .accepted(let digest): "accepted \(letter(digest))"
-    case .gone:
+    case .accepted(let digest): "accepted \(requestLabel(digest))"
+    case .lost:
       voteStatus.kind == .checkpoint
         ? "past this checkpoint, but its CHECKPOINT is not here" : "sent, but no longer stored here"
     case .notExecuted: "\(table.checkpoint.label) not executed yet"

@@ -22,19 +22,20 @@ extension QuorumFormatter {
     switch status.state {
     case .counts: return "\(client) counts the \(reply) towards \(requirement(count))"
     case .otherDigest:
-      guard let own = row.replies[status.sender.index],
-        count.replies.contains(where: own.hasSameResult)
+      guard let senderReply = row.replies[status.sender.index],
+        count.replies.contains(where: senderReply.hasSameResult)
       else { return nil }
       let reason: String =
         row.isRead
         ? "it reports another write of the key than the other answers"
         : count.rule == .tentativeQuorum
-          ? "the other tentative replies are not from view \(own.view.name)"
+          ? "the other tentative replies are not from view \(senderReply.view.name)"
           : "the committed replies are enough"
       return "\(client) has the \(reply) but does not count it, because \(reason)"
     case .absent where row.isRead:
       let replica: Replica? = world.pbft(status.sender)
-      guard replica?.isHolding(read: row.request) == true, let obstacle = replica?.readObstacle
+      guard replica?.isHolding(read: row.request) == true,
+        let obstacle = replica?.reasonToDeferReads
       else { return "\(client) has no \(reply): \(status.sender) has not answered the READ" }
       return "\(status.sender) cannot answer the READ yet: \(formatter.reason(obstacle))"
     default: return nil
@@ -46,9 +47,9 @@ extension QuorumFormatter {
     let formula: String =
       world.rulesOff.contains(count.rule)
       ? "rule \(count.rule.name) is disabled"
-      : count.cluster.counted(count.rule == .replyQuorum ? "f + 1" : "2f + 1")
-    let isOfOneView: Bool =
+      : count.cluster.replacingFormulas(in: count.rule == .replyQuorum ? "f + 1" : "2f + 1")
+    let requiresSameView: Bool =
       count.rule == .tentativeQuorum && !world.rulesOff.contains(.tentativeSameView)
-    return "\(count.need) replies needed (\(formula)\(isOfOneView ? " in one view" : ""))"
+    return "\(count.need) replies needed (\(formula)\(requiresSameView ? " in one view" : ""))"
   }
 }

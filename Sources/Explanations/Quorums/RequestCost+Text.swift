@@ -13,7 +13,7 @@ extension RequestCost {
   /// unused kind.
   package var operationTexts: [String] {
     usedOperations.map {
-      "\(pluralised($0.counts.made, $0.noun)) made, \($0.counts.checked) checked"
+      "\(pluralised($0.counts.computed, $0.noun)) made, \($0.counts.verified) checked"
     }
   }
 
@@ -23,14 +23,18 @@ extension RequestCost {
     let long: String = "\(delayText), \(count)"
     let short: String = (messageDelays.map { "\($0) delays, " } ?? "") + count
     let operations: String = operationTexts.map { ", " + $0 }.joined()
-    let made: String = usedOperations.map { ", " + pluralised($0.counts.made, $0.noun) }.joined()
-    return [long + operations, short + operations, long + made, short + made, short]
+    let createdCounts: String = usedOperations.map {
+      ", " + pluralised($0.counts.computed, $0.noun)
+    }.joined()
+    return [
+      long + operations, short + operations, long + createdCounts, short + createdCounts, short,
+    ]
       + (messageDelays.map { ["\($0) delays"] } ?? [])
   }
 
   private var usedOperations: [(noun: String, counts: Operations)] {
     [(noun: "signature", counts: signatures), (noun: "MAC", counts: macs)].filter {
-      $0.counts.made + $0.counts.checked > 0
+      $0.counts.computed + $0.counts.verified > 0
     }
   }
 }
@@ -38,7 +42,7 @@ extension RequestCost {
 extension Cost {
   /// The total, and the number of messages of each kind.
   package var label: String {
-    "\(total) (\(breakdown))" + (sharers > 1 ? ", votes shared by \(sharers) requests" : "")
+    "\(total) (\(breakdown))" + (batchSize > 1 ? ", votes shared by \(batchSize) requests" : "")
   }
 
   package var breakdown: String {

@@ -19,18 +19,18 @@ extension EventFormatter {
 
   /// Describes a rule's result in one sentence, citing the paper's section unless the message was
   /// accepted or ignored.
-  package func sentence(_ finding: RuleResult) -> String {
-    let reason: String = reason(finding)
-    guard finding.verdict != .accepted, finding.verdict != .nothingNew else { return reason }
-    return "\(reason) (\(finding.rule.source(in: `protocol`).phrase))"
+  package func sentence(_ result: RuleResult) -> String {
+    let reason: String = reason(result)
+    guard result.verdict != .accepted, result.verdict != .nothingNew else { return reason }
+    return "\(reason) (\(result.rule.source(in: `protocol`).phrase))"
   }
 
   /// Describes a rule's result without citing the paper, for narrow layouts.
-  package func reason(_ finding: RuleResult) -> String {
-    let facts = RuleValueFormatter(values: finding.values, formatter: self)
-    let rule = finding.rule
+  package func reason(_ result: RuleResult) -> String {
+    let facts = RuleValueFormatter(values: result.values, formatter: self)
+    let rule = result.rule
     let forms = sentences(of: rule, facts)
-    switch finding.verdict {
+    switch result.verdict {
     case .accepted: return forms.accepted ?? "the rule \(rule.name) is satisfied"
     case .kept: return forms.kept ?? "the rule \(rule.name) buffers the message"
     case .refused: return forms.refused ?? "the rule \(rule.name) is not satisfied"

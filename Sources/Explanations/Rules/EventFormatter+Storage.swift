@@ -8,12 +8,12 @@ extension EventFormatter {
     let digest: String = record.digest.map(name(of:)) ?? ""
     let view: String = record.view.map { label($0) } ?? ""
     let n: String = record.sequence.map { $0.label } ?? ""
-    let place: String = "\(digest) at \(n) in \(view)"
+    let slot: String = "\(digest) at \(n) in \(view)"
     switch record {
-    case .prePrepared(let own, _):
-      return "its \(own.replica == replica ? "PRE-PREPARE" : "PREPARE") for \(place)"
-    case .prepared: return "its prepared certificate for \(place)"
-    case .committed: return "the commit of \(place)"
+    case .prePrepared(let prePrepare, _):
+      return "its \(prePrepare.replica == replica ? "PRE-PREPARE" : "PREPARE") for \(slot)"
+    case .prepared: return "its prepared certificate for \(slot)"
+    case .committed: return "the commit of \(slot)"
     case .viewChange: return "its VIEW-CHANGE for \(view)"
     case .newView: return "the NEW-VIEW for \(view)"
     case .checkpoint: return "the state of its checkpoint at \(n)"
@@ -45,8 +45,9 @@ extension EventFormatter {
     let view = record.view.map(\.description) ?? ""
     let n = record.sequence.map(\.description) ?? ""
     switch record {
-    case .prePrepared(let own, _):
-      return "its \(own.replica == replica ? "PRE-PREPARE" : "PREPARE") \(view) \(n) \(digest)"
+    case .prePrepared(let prePrepare, _):
+      return
+        "its \(prePrepare.replica == replica ? "PRE-PREPARE" : "PREPARE") \(view) \(n) \(digest)"
     case .prepared: return "prepared \(view) \(n) \(digest)"
     case .committed: return "committed \(view) \(n) \(digest)"
     case .viewChange: return "its VIEW-CHANGE \(view)"
@@ -75,26 +76,28 @@ extension EventFormatter {
 
   /// Describes how a restarted replica contradicts a message that it sent before the restart.
   func contradiction(_ violation: Violation) -> String {
-    guard let then = violation.witnesses.first, let now = violation.witnesses.last else {
+    guard let earlier = violation.witnesses.first, let later = violation.witnesses.last else {
       return ""
     }
-    let replica = then.replica
-    if violation.statement == .viewChange, let digest = then.digest {
+    let replica = earlier.replica
+    if violation.statement == .viewChange, let digest = earlier.digest {
       return "\(replica) omits \(name(of: digest)) from Q, although it pre-prepared it before"
     }
     if let kind = violation.statement {
-      let then = then.digest.map(name(of:)) ?? then.result.map(written) ?? "nothing"
-      let now = now.digest.map(name(of:)) ?? now.result.map(written) ?? "nothing"
-      let place = kind == .reply ? violation.request.map { " to \($0)" } ?? "" : ""
-      return "\(replica) sent a different \(kind.rawValue)\(place) (\(then) before, \(now) now)"
+      let earlier = earlier.digest.map(name(of:)) ?? earlier.result.map(quotedIfNeeded) ?? "nothing"
+      let later = later.digest.map(name(of:)) ?? later.result.map(quotedIfNeeded) ?? "nothing"
+      let requestSuffix = kind == .reply ? violation.request.map { " to \($0)" } ?? "" : ""
+      return
+        "\(replica) sent a different \(kind.rawValue)\(requestSuffix) (\(earlier) before, \(later) now)"
     }
-    switch (then.digest, now.digest) {
-    case (let then?, let now?):
-      return "\(replica) supports \(name(of: now)), although it supported \(name(of: then)) before"
-    case (let then?, nil):
-      return "\(replica) omits \(name(of: then)), although it sent a COMMIT for it before"
-    case (nil, let now?):
-      return "\(replica) votes for \(name(of: now)) in a view that it had already left"
+    switch (earlier.digest, later.digest) {
+    case (let earlier?, let later?):
+      return
+        "\(replica) supports \(name(of: later)), although it supported \(name(of: earlier)) before"
+    case (let earlier?, nil):
+      return "\(replica) omits \(name(of: earlier)), although it sent a COMMIT for it before"
+    case (nil, let later?):
+      return "\(replica) votes for \(name(of: later)) in a view that it had already left"
     case (nil, nil): return "\(replica) requests a lower view than the one it had reached"
     }
   }

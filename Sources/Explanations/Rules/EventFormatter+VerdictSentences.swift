@@ -24,10 +24,10 @@ extension EventFormatter {
     case .clusterSize:
       return VerdictSentences(
         accepted:
-          "\(cluster.replicaCount) replicas\(cluster.isOfPaper ? " (3f + 1)" : "") tolerate f = "
+          "\(cluster.replicaCount) replicas\(cluster.hasMinimumSize ? " (3f + 1)" : "") tolerate f = "
           + "\(cluster.faultsTolerated)",
         refused:
-          "tolerating f = \(cluster.faultsTolerated) requires 3f + 1 = \(cluster.leastCount) "
+          "tolerating f = \(cluster.faultsTolerated) requires 3f + 1 = \(cluster.minimumReplicaCount) "
           + "replicas, but the cluster has \(facts[.have] ?? cluster.replicaCount)"
       )
     case .quorum:
@@ -45,10 +45,11 @@ extension EventFormatter {
         ignored: "\(facts.timestamp) is not above \(facts.lastTimestamp)", brief: ["old request"])
     case .requestNewest:
       let t = facts.timestamp
-      let held = facts[.heldTimestamp].map { "a request with timestamp \($0)" } ?? "a request"
+      let waitingRequest =
+        facts[.heldTimestamp].map { "a request with timestamp \($0)" } ?? "a request"
       return VerdictSentences(
         accepted: "\(t) is the client's newest",
-        refused: "the client already has \(held) waiting, and \(t) is not newer",
+        refused: "the client already has \(waitingRequest) waiting, and \(t) is not newer",
         ignored: facts[.heldTimestamp] == facts[.timestamp]
           ? "this request is already waiting"
           : "the client already has a newer request waiting, with timestamp "
@@ -75,7 +76,7 @@ extension EventFormatter {
         brief: ["changing \(terms.view)"])
     case .flowControl:
       let kept =
-        "the request waits, as no sequence number is free within \(facts.reach) and \(facts.high)"
+        "the request waits, as no sequence number is free within \(facts.flowControlWindow) and \(facts.high)"
       return VerdictSentences(
         accepted:
           "\(facts.n) is within the window of requests in progress and not above \(facts.high)",
@@ -121,9 +122,10 @@ extension EventFormatter {
         ignored: "\(facts.n) is not above \(facts.low), so a stable checkpoint covers it",
         brief: ["outside the watermarks", "out of range"])
     case .oneVote:
-      let place = facts[.n].map { " for seq \($0)" } ?? ""
+      let sequenceSuffix = facts[.n].map { " for seq \($0)" } ?? ""
       return VerdictSentences(
-        refused: "\(facts.replica) has already voted\(place), and only its first vote counts",
+        refused:
+          "\(facts.replica) has already voted\(sequenceSuffix), and only its first vote counts",
         ignored: "\(facts.replica) has already sent the same vote", brief: ["second vote"])
     case .fromPrimary:
       let primary =
@@ -147,7 +149,7 @@ extension EventFormatter {
     case .onePrePrepare:
       let clash: String = facts[.held] == nil ? "a different request" : facts.digest(.held)
       return VerdictSentences(
-        accepted: "this is the first PRE-PREPARE for \(facts.n)\(window(facts))",
+        accepted: "this is the first PRE-PREPARE for \(facts.n)\(watermarksSuffix(facts))",
         refused: "the receiver has already accepted \(clash) for \(facts.n) in this view",
         ignored: "the receiver has already accepted this PRE-PREPARE for \(facts.n)",
         brief: ["second proposal", "conflicting"])
@@ -184,7 +186,7 @@ extension EventFormatter {
     case .prepared:
       return VerdictSentences(
         accepted: "\(facts.tally(.prepares, "matching PREPAREs")), "
-          + facts.followed(by: "the request is prepared", of: rule),
+          + facts.conclusionClause("the request is prepared", of: rule),
         refused:
           "\(facts.tally(.prepares, "matching PREPAREs")), so the request is not prepared yet")
     case .primaryVotes:
@@ -194,16 +196,16 @@ extension EventFormatter {
     case .committed:
       return VerdictSentences(
         accepted: "a prepared certificate and \(facts.tally(.quorum, "matching COMMITs")), "
-          + facts.followed(by: "the request is committed", of: rule),
+          + facts.conclusionClause("the request is committed", of: rule),
         refused: "\(facts.tally(.quorum, "matching COMMITs")), so the request is not committed yet")
     case .executeInOrder:
       let next: String =
         facts[.executed].map { ", starting with \(SequenceNumber($0).next.label)" } ?? ""
-      let waits = "\(facts.n) must wait for all lower sequence numbers to execute\(next)"
+      let waitingText = "\(facts.n) must wait for all lower sequence numbers to execute\(next)"
       return VerdictSentences(
         accepted: "\(facts.n) is committed and all lower sequence numbers have been executed",
-        kept: waits,
-        refused: waits)
+        kept: waitingText,
+        refused: waitingText)
     case .exactlyOnce:
       return VerdictSentences(
         accepted: "\(facts.request) is executed for the first time",
@@ -211,16 +213,17 @@ extension EventFormatter {
           "the replica skips \(facts.request), because it has already executed that request or a "
           + "later one from \(facts.client)")
     case .replyCurrent:
-      let what = facts[.timestamp].map { "the request with timestamp \($0)" } ?? "this request"
+      let request = facts[.timestamp].map { "the request with timestamp \($0)" } ?? "this request"
       return VerdictSentences(
-        refused: "the client is not waiting for \(what)",
+        refused: "the client is not waiting for \(request)",
         ignored: "the client already has its result", brief: ["not awaited"])
     case .oneReply:
       return VerdictSentences(
         refused: "\(facts.replica) has already replied, and only its first reply counts",
         ignored: "\(facts.replica) has already sent the same reply", brief: ["second reply"])
     case .replyQuorum:
-      let enough = facts.isEnough ? ", \(facts.assurance); the client accepts the result" : ""
+      let enough =
+        facts.isEnough ? ", \(facts.faultBoundClause); the client accepts the result" : ""
       let tally = facts.tally(.replies, "matching replies")
       return VerdictSentences(
         accepted: "\(tally)\(enough)",
@@ -247,15 +250,17 @@ extension EventFormatter {
     case .stableCheckpoint:
       return VerdictSentences(
         accepted: "\(facts.tally(.stable, "matching CHECKPOINTs for \(facts.n)")), "
-          + facts.followed(by: "the checkpoint is stable", of: rule),
+          + facts.conclusionClause("the checkpoint is stable", of: rule),
         refused:
           "\(facts.tally(.stable, "matching CHECKPOINTs for \(facts.n)")), so the checkpoint is "
           + "not stable yet"
       )
     case .ownCheckpoint:
-      let waits = "the replica has a checkpoint proof for \(facts.n) but has not executed that far"
+      let waitingText =
+        "the replica has a checkpoint proof for \(facts.n) but has not executed that far"
       return VerdictSentences(
-        accepted: "the replica has executed up to \(facts.n) itself", kept: waits, refused: waits)
+        accepted: "the replica has executed up to \(facts.n) itself", kept: waitingText,
+        refused: waitingText)
     case .garbageCollection:
       let end: String = facts[.low].map { "seq \($0)" } ?? facts.n
       let high: String = facts[.high].map { " (H = \($0))" } ?? ""
@@ -276,7 +281,7 @@ extension EventFormatter {
     case .checkpointVouched:
       let tally = facts.tally(.vouching, "replicas")
       return VerdictSentences(
-        accepted: "\(tally) report the checkpoint at \(facts.n), \(facts.assurance)",
+        accepted: "\(tally) report the checkpoint at \(facts.n), \(facts.faultBoundClause)",
         refused: "\(tally) report the checkpoint at \(facts.n), and all of them could be faulty")
     case .dataWanted:
       return VerdictSentences(
@@ -295,17 +300,18 @@ extension EventFormatter {
         brief: ["not stored here", "not stored"])
     case .statusHelps:
       let kept = "the receiver resends nothing, because the rule \(rule.name) is disabled"
-      let nothing: String = "the receiver has nothing that \(facts.replica) is missing"
+      let nothingMissingText: String = "the receiver has nothing that \(facts.replica) is missing"
       let resends: String = "the receiver resends what \(facts.replica) is missing"
       guard let count = facts[.have] else { return VerdictSentences(accepted: resends, kept: kept) }
       if `protocol`.toleratesOnlyCrashes {
-        return VerdictSentences(accepted: count == 0 ? nothing : resends)
+        return VerdictSentences(accepted: count == 0 ? nothingMissingText : resends)
       }
       let messages: String = pluralised(count, "message")
       return VerdictSentences(
         accepted: count == 0
-          ? nothing : "the receiver resends \(messages) that \(facts.replica) is missing",
-        kept: kept, refused: nothing)
+          ? nothingMissingText
+          : "the receiver resends \(messages) that \(facts.replica) is missing",
+        kept: kept, refused: nothingMissingText)
     case .timerOnRequest:
       let request = facts.request
       return VerdictSentences(
@@ -390,7 +396,7 @@ extension EventFormatter {
     case .joinWeak:
       let tally = facts.tally(.join, "other replicas")
       return VerdictSentences(
-        accepted: "\(tally) request a higher view, \(facts.assurance)",
+        accepted: "\(tally) request a higher view, \(facts.faultBoundClause)",
         refused: "\(tally) request a higher view, and all of them could be faulty")
     case .newViewTimer:
       let tally: String = facts.tally(.quorum, "VIEW-CHANGEs for \(facts.view) or later")
@@ -418,9 +424,10 @@ extension EventFormatter {
             + "a NEW-VIEW", brief: ["no valid quorum in V", "invalid V"])
     case .newViewComputed:
       return VerdictSentences(
-        accepted: "the NEW-VIEW's PRE-PREPAREs (O) follow from its VIEW-CHANGEs (V)\(span(facts))",
+        accepted:
+          "the NEW-VIEW's PRE-PREPAREs (O) follow from its VIEW-CHANGEs (V)\(sequenceRangeSuffix(facts))",
         refused:
-          "the NEW-VIEW's PRE-PREPAREs (O) do not follow from its VIEW-CHANGEs (V)\(span(facts))",
+          "the NEW-VIEW's PRE-PREPAREs (O) do not follow from its VIEW-CHANGEs (V)\(sequenceRangeSuffix(facts))",
         brief: ["O does not follow from V", "wrong O"])
     case .proofsInViewChange where settings.usesMACs:
       let count: String = pluralised(facts[.have] ?? 1, "prepared digest")
@@ -497,10 +504,10 @@ extension EventFormatter {
         accepted: "the administrator requested the reconfiguration",
         refused: "\(facts.client) is not the administrator")
     case .changeForEpoch:
-      let isOfNow = facts[.have] == facts[.need]
+      let isForCurrentEpoch = facts[.have] == facts[.need]
       return VerdictSentences(
         accepted: "the reconfiguration is for the current epoch",
-        refused: isOfNow
+        refused: isForCurrentEpoch
           ? "a joining replica is unknown or already a member, or a leaving replica is not a member"
           : "the reconfiguration is for epoch \(facts.have), which is not the current epoch")
     case .oneChange:
@@ -545,12 +552,13 @@ extension EventFormatter {
           + "this replica"
       )
     case .sameEpoch:
-      let other =
+      let epochMismatch =
         RuleValueFormatter.replica(facts[.replica]).map { "\($0) is not a member in this epoch" }
         ?? "the receiver is in \(facts.ownView), and \(facts.view) belongs to a different epoch"
       return VerdictSentences(
         accepted: "from \(facts.view) onwards, only votes from members of the new epoch count",
-        kept: "\(other), so the receiver asks for proof of the new membership", refused: other,
+        kept: "\(epochMismatch), so the receiver asks for proof of the new membership",
+        refused: epochMismatch,
         ignored: "the epoch of \(facts.view) has ended, and the sequence number is already decided",
         brief: ["wrong epoch"])
     case .epochProof:
@@ -590,10 +598,11 @@ extension EventFormatter {
           "\(facts.timestamp) is more than \(facts[.need] ?? 1) above \(facts.lastTimestamp)",
         brief: ["too far ahead"])
     case .clockNear:
-      let (clock, own) = (facts[.clock] ?? 0, facts[.ownClock] ?? 0)
+      let (clock, receiverClock) = (facts[.clock] ?? 0, facts[.ownClock] ?? 0)
       return VerdictSentences(
         accepted: "the primary's clock is close to the receiver's clock",
-        refused: "the primary's clock shows \(clock) ms, but the receiver's clock shows \(own) ms",
+        refused:
+          "the primary's clock shows \(clock) ms, but the receiver's clock shows \(receiverClock) ms",
         brief: ["clock too far off", "wrong clock"])
     case .clockOnce:
       return VerdictSentences(
@@ -877,12 +886,12 @@ extension EventFormatter {
           "the acceptor has promised \(facts.ownBallot), so it rejects proposals in \(facts.ballot)",
         brief: ["higher ballot promised", "old ballot"])
     case .promiseDurable:
-      let what =
+      let record =
         facts[.n].map { "the value accepted for seq \($0) in \(facts.ballot)" }
         ?? "the promise for \(facts.ballot)"
       return VerdictSentences(
-        accepted: "\(what) is saved to disk",
-        refused: "\(what) is not saved to disk, so a restart loses it")
+        accepted: "\(record) is saved to disk",
+        refused: "\(record) is not saved to disk, so a restart loses it")
     case .promiseTells:
       return VerdictSentences(
         accepted:
@@ -951,12 +960,12 @@ extension EventFormatter {
   /// `facts` reports the count that failed.
   private func checkpointChoice(_ facts: RuleValueFormatter) -> VerdictSentences {
     let checkpoint: String = "the checkpoint at \(facts.n)"
-    let held: String = "\(facts.tally(.vouching, "replicas")) hold \(checkpoint)"
-    let isAboutHolders: Bool = (facts[.need] ?? 0) <= cluster.weak
+    let holdersText: String = "\(facts.tally(.vouching, "replicas")) hold \(checkpoint)"
+    let isAboutHolders: Bool = (facts[.need] ?? 0) <= cluster.weakQuorum
     return VerdictSentences(
-      accepted: "\(held), so the new view starts from it",
+      accepted: "\(holdersText), so the new view starts from it",
       notYet: isAboutHolders
-        ? "only \(held), so it could be invented"
+        ? "only \(holdersText), so it could be invented"
         : "only \(facts.tally(.newView, "replicas")) still have their log above \(checkpoint), so "
           + "the new view cannot start from it")
   }
@@ -985,14 +994,14 @@ extension EventFormatter {
 
   /// Returns a suffix that names the watermarks around n; empty if they are unknown or n is outside
   /// them.
-  private func window(_ facts: RuleValueFormatter) -> String {
+  private func watermarksSuffix(_ facts: RuleValueFormatter) -> String {
     guard let low = facts[.low], let high = facts[.high], let n = facts[.n], low < n, n <= high
     else { return "" }
     return ", within the watermarks (h = \(low), H = \(high))"
   }
 
   /// Returns a suffix that gives a NEW-VIEW's min-s and max-s; empty if they are unknown.
-  private func span(_ facts: RuleValueFormatter) -> String {
+  private func sequenceRangeSuffix(_ facts: RuleValueFormatter) -> String {
     guard let minS = facts[.minS], let maxS = facts[.maxS] else { return "" }
     return ", with min-s = \(minS) and max-s = \(maxS)"
   }

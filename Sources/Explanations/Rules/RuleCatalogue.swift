@@ -14,31 +14,34 @@ package enum RuleCatalogue {
   /// Returns a rule's full catalogue entry for a terminal, worded for `protocol`, or by default for
   /// the first protocol that has the rule.
   package static func entry(of rule: Rule, in protocol: ReplicationProtocol? = nil) -> [String] {
-    let known = `protocol` ?? ReplicationProtocol.allCases.first(where: rule.isOf) ?? .pbft
+    let effectiveProtocol =
+      `protocol` ?? ReplicationProtocol.allCases.first(where: rule.applies) ?? .pbft
     var lines = [
-      "\(rule.name): \(rule.title) (\(rule.source(in: known).full))", "",
-      rule.sentence(in: known), "", rule.protects.sentence,
+      "\(rule.name): \(rule.title) (\(rule.source(in: effectiveProtocol).full))", "",
+      rule.sentence(in: effectiveProtocol), "", rule.protects.sentence,
     ]
-    if let belt = rule.belt { lines.append("The reason is that \(belt).") }
+    if let reason = rule.redundancyReason { lines.append("The reason is that \(reason).") }
     if let settings = rule.enablingSettings { lines.append("It is used only with \(settings).") }
-    if let kinds = kinds(passing: rule) { lines.append("It applies to \(kinds).") }
+    if let kinds = messageKinds(checkedBy: rule) { lines.append("It applies to \(kinds).") }
     lines.append(
-      rule.cannotBeOff(in: known).map { "It cannot be disabled because \($0)." }
+      rule.reasonCannotBeDisabled(in: effectiveProtocol).map {
+        "It cannot be disabled because \($0)."
+      }
         ?? "To disable it, use `rule \(rule.name) off` in a scenario or at the command prompt.")
     return lines
   }
 
   /// Lists the kinds of message that a rule checks, as in `PRE-PREPAREs and PREPAREs`; nil if it
   /// checks none.
-  package static func kinds(passing rule: Rule) -> String? {
+  package static func messageKinds(checkedBy rule: Rule) -> String? {
     let all = Message.Kind.all(in: .pbft) + Message.Kind.optional
     let kinds = all.filter { Rule.path(for: $0).contains(rule) }
     if kinds.isEmpty { return nil }
     // REQUESTs and READs come from clients and name no replica, so some rules apply to every other
     // kind.
-    let others = all.filter { $0 != .request && $0 != .read }
+    let replicaKinds = all.filter { $0 != .request && $0 != .read }
     if kinds == all { return "all messages" }
-    if kinds == others { return "all messages except REQUESTs and READs" }
+    if kinds == replicaKinds { return "all messages except REQUESTs and READs" }
     return EventFormatter.list(kinds.map { plural($0) })
   }
 

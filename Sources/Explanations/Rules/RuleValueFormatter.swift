@@ -30,7 +30,7 @@ struct RuleValueFormatter {
   }
 
   /// The primary's flow-control window, as in `the window (W = 5 past seq 4)`.
-  var reach: String {
+  var flowControlWindow: String {
     guard let executed = values[.executed], let window = values[.window] else {
       return "the window (W)"
     }
@@ -56,7 +56,7 @@ struct RuleValueFormatter {
   }
 
   func digest(_ quantity: Quantity) -> String {
-    values[quantity].map { formatter.name(ofDigestNumbered: $0) } ?? "another digest"
+    values[quantity].map { formatter.name(ofDigestWithPrefix: $0) } ?? "another digest"
   }
 
   /// Formats a vote count, as in `2 of 2 PREPAREs (2f needed)`, or `3 of 4 required COMMITs` if the
@@ -64,29 +64,35 @@ struct RuleValueFormatter {
   func tally(_ step: VoteRequirement.Step, _ votes: String) -> String {
     let need = need(step)
     let formula: String? =
-      need.short == nil || formatter.protocol.toleratesOnlyCrashes ? nil : step.formula
-    let usual: String = need.isOfPaper ? "" : " (normally \(need.paper))"
-    guard let have = values[.have] else { return "\(need.now) \(votes)\(usual)" }
-    if have > need.now {
-      let equation: String = formula.map { "\($0) = " } ?? ""
-      let note: String = need.isOfPaper ? "" : ", normally \(need.paper)"
-      return "\(have) \(votes) (\(equation)\(need.now) needed\(note))"
+      need.compactFormula == nil || formatter.protocol.toleratesOnlyCrashes ? nil : step.formula
+    let normalThresholdNote: String = need.isStandard ? "" : " (normally \(need.standardCount))"
+    guard let have = values[.have] else {
+      return "\(need.effectiveCount) \(votes)\(normalThresholdNote)"
     }
-    guard let formula else { return "\(have) of \(need.now) required \(votes)\(usual)" }
-    return "\(have) of \(need.now) \(votes) (\(formula) needed)"
+    if have > need.effectiveCount {
+      let equation: String = formula.map { "\($0) = " } ?? ""
+      let note: String = need.isStandard ? "" : ", normally \(need.standardCount)"
+      return "\(have) \(votes) (\(equation)\(need.effectiveCount) needed\(note))"
+    }
+    guard let formula else {
+      return "\(have) of \(need.effectiveCount) required \(votes)\(normalThresholdNote)"
+    }
+    return "\(have) of \(need.effectiveCount) \(votes) (\(formula) needed)"
   }
 
   /// Returns the number of votes that a protocol step required when the rule was evaluated.
   func need(_ step: VoteRequirement.Step) -> VoteRequirement {
-    let clusters = [formatter.cluster] + formatter.earlier
-    let then = clusters.first { VoteRequirement(step, in: $0).paper == values[.need] }
-    return VoteRequirement(step, in: then ?? formatter.cluster, now: values[.need])
+    let clusters = [formatter.cluster] + formatter.earlierClusters
+    let matchingCluster = clusters.first {
+      VoteRequirement(step, in: $0).standardCount == values[.need]
+    }
+    return VoteRequirement(step, in: matchingCluster ?? formatter.cluster, now: values[.need])
   }
 
   /// A clause that says whether the required count exceeds the f replicas that may be faulty.
   ///
   /// A disabled rule can lower the count to f or fewer.
-  var assurance: String {
+  var faultBoundClause: String {
     let f = formatter.cluster.faultsTolerated
     return (values[.need] ?? f + 1) > f
       ? "and at most f = \(f) of them can be faulty" : "but all of them could be faulty"
@@ -95,7 +101,7 @@ struct RuleValueFormatter {
   /// Returns the clause that draws `conclusion` from a vote count.
   ///
   /// If the count is too small, the clause attributes the conclusion to the disabled rule.
-  func followed(by conclusion: String, of rule: Rule) -> String {
+  func conclusionClause(_ conclusion: String, of rule: Rule) -> String {
     guard let have = values[.have], let need = values[.need], have < need else {
       return "so \(conclusion)"
     }
@@ -128,10 +134,10 @@ struct RuleValueFormatter {
 
   /// Why a message of another view does not count.
   var otherView: String {
-    guard let own = values[.ownView] else { return "the receiver is not in \(view)" }
-    guard let one = values[.view] else { return "the receiver is in \(ownView)" }
-    if one == own { return "the receiver has not entered \(view) yet" }
-    return one > own
+    guard let receiverView = values[.ownView] else { return "the receiver is not in \(view)" }
+    guard let messageView = values[.view] else { return "the receiver is in \(ownView)" }
+    if messageView == receiverView { return "the receiver has not entered \(view) yet" }
+    return messageView > receiverView
       ? "the receiver is still in \(ownView), not \(view)"
       : "the receiver is already in \(ownView), not \(view)"
   }

@@ -6,7 +6,7 @@ extension EventFormatter {
   /// Explains the digest that the new view gets at a row's sequence number, in several wordings,
   /// the longest first.
   package func reasons(_ row: NewViewRow, _ rulesOff: RuleSet) -> [String] {
-    if row.isWrong { return wrong(row) }
+    if row.isWrong { return mismatchReasons(row) }
     guard let computed = row.computed else {
       return [
         "V has no certificate for \(row.sequence.label), which stays empty because null-request is disabled",
@@ -20,15 +20,15 @@ extension EventFormatter {
       ]
     }
     let digest = phrase(for: computed.digest)
-    let others = row.proofs.filter { $0.digest != computed.digest }
+    let conflictingProofs = row.proofs.filter { $0.digest != computed.digest }
     if rulesOff.contains(.highestView), row.proofs.count > 1 {
       return [
         "highest-view is disabled, so the lowest view (view \(view.name)) wins",
         "highest-view is disabled",
       ]
     }
-    let whose = holders.sorted().map(\.description).joined(separator: " ")
-    if let other = others.first {
+    let holderNames = holders.sorted().map(\.description).joined(separator: " ")
+    if let other = conflictingProofs.first {
       let loser = "\(phrase(for: other.digest)) from view \(other.view.name)"
       return other.view == view
         ? [
@@ -36,7 +36,7 @@ extension EventFormatter {
           "conflict in view \(view.name), first in V wins",
         ]
         : [
-          "the certificate from the highest view (view \(view.name), sent by \(whose)) overrides \(loser)",
+          "the certificate from the highest view (view \(view.name), sent by \(holderNames)) overrides \(loser)",
           "the certificate from view \(view.name) overrides \(loser)",
           "view \(view.name) overrides \(loser)", "the highest view (\(view)) wins",
         ]
@@ -49,29 +49,29 @@ extension EventFormatter {
     }
     if holders.count == 1 {
       return [
-        "one certificate (from \(whose)) is enough, as \(digest) may have committed in view \(view.name)",
+        "one certificate (from \(holderNames)) is enough, as \(digest) may have committed in view \(view.name)",
         "one certificate is enough, as \(digest) may have committed in view \(view.name)",
         "one certificate is enough, as \(digest) may have committed",
         "one certificate is enough",
       ]
     }
     return [
-      "\(digest) is the only prepared request (view \(view.name), reported by \(whose))",
+      "\(digest) is the only prepared request (view \(view.name), reported by \(holderNames))",
       "\(digest) is the only prepared request", "only \(digest) prepared",
     ]
   }
 
-  private func wrong(_ row: NewViewRow) -> [String] {
-    let should = row.computed.map { phrase(for: $0.digest) }
-    let does = row.proposed.map { phrase(for: $0) }
-    switch (does, should) {
-    case (nil, let should?):
+  private func mismatchReasons(_ row: NewViewRow) -> [String] {
+    let expected = row.computed.map { phrase(for: $0.digest) }
+    let proposed = row.proposed.map { phrase(for: $0) }
+    switch (proposed, expected) {
+    case (nil, let expected?):
       return [
-        "the NEW-VIEW omits this seq, but V requires \(should)", "omitted: must be \(should)",
+        "the NEW-VIEW omits this seq, but V requires \(expected)", "omitted: must be \(expected)",
       ]
-    case (let does?, let should?):
+    case (let proposed?, let expected?):
       return [
-        "the NEW-VIEW proposes \(does), but V requires \(should)", "must be \(should)",
+        "the NEW-VIEW proposes \(proposed), but V requires \(expected)", "must be \(expected)",
       ]
     default: return ["V does not justify this entry", "not in V"]
     }

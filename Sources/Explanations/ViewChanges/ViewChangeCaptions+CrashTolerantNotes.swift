@@ -9,11 +9,12 @@ extension ViewChangeCaptions {
     let result: ViewChangeTable.Row = table.results[0]
     var notes: [ViewChangeNote] = [ViewChangeNote(.progress, [crashTolerantProgress + "."])]
     let last: SequenceNumber? = result.entries.keys.max()
-    for n in result.entries.keys.sorted() where n == selected || n == last || known.hasBallots {
+    for n in result.entries.keys.sorted()
+    where n == selected || n == last || replicationProtocol.hasBallots {
       notes.append(
         ViewChangeNote(
           n == selected ? .selected : n == last ? .choice : .background,
-          ["\(lead(n)): \(reason(n))."]))
+          ["\(notePrefix(n)): \(reason(n))."]))
     }
     return notes
       + formatter.leaderChangeTables(in: world).flatMap(\.remarks).map {
@@ -24,20 +25,21 @@ extension ViewChangeCaptions {
   private var crashTolerantProgress: String {
     guard table.hasBegun, let primary = table.primary else {
       return
-        "No \(known.hasBallots ? "election" : "view change") yet. One \(known.terms.backup)'s timeout starts it"
+        "No \(replicationProtocol.hasBallots ? "election" : "view change") yet. One \(replicationProtocol.terms.backup)'s timeout starts it"
     }
-    let entered: [ReplicaID] = table.members.filter { table.record.entered[$0.index] != nil }
+    let entered: [ReplicaID] = table.members.filter { table.record.viewEntries[$0.index] != nil }
     if table.results[0].status == .sent {
       let others: [ReplicaID] = table.members.filter {
         !entered.contains($0) && !world.isCrashed($0)
       }
-      return "\(primary) is the \(known.terms.primary) of \(viewName)"
+      return "\(primary) is the \(replicationProtocol.terms.primary) of \(viewName)"
         + (others.isEmpty
           ? ""
           : "; \(EventFormatter.list(others)) \(others.count == 1 ? "has" : "have") not followed")
     }
     if table.isAbandoned {
-      return "The replicas went on to a later \(known.terms.view) before \(primary) could lead"
+      return
+        "The replicas went on to a later \(replicationProtocol.terms.view) before \(primary) could lead"
     }
     if world.isCrashed(primary) {
       return "\(primary) has crashed, so the others will time out again"
@@ -46,11 +48,11 @@ extension ViewChangeCaptions {
       world.summary(of: primary).view == table.view
       ? world.viewChangeVotes(at: primary)?.have ?? 0 : 0
     return
-      "\(primary) has \(have) of the \(need.now) \(known.viewChangeVoteKind.plural) it needs, counting its own"
+      "\(primary) has \(have) of the \(need.effectiveCount) \(replicationProtocol.viewChangeVoteKind.plural) it needs, counting its own"
   }
 
   private func reason(_ n: SequenceNumber) -> String {
-    guard known.hasBallots else {
+    guard replicationProtocol.hasBallots else {
       return world.rulesOff.contains(.latestNormalView)
         ? "the longest log is taken, as latest-normal-view is disabled"
         : "the log with the latest normal view is taken, and the longest if several tie"

@@ -15,7 +15,7 @@ extension ViewChangeCaptions {
   /// Describes what a replica is waiting for, its timer, and the VIEW-CHANGEs that it sent.
   package func details(of id: ReplicaID) -> [String] {
     guard let pbft, table.members.contains(id) else { return [] }
-    return pbft.standing(of: id) + pbft.timerDetails(id)
+    return pbft.statusLines(of: id) + pbft.timerDetails(id)
       + table.record.viewChanges.filter { $0.sender == id }.flatMap(pbft.lines)
   }
 
@@ -24,7 +24,7 @@ extension ViewChangeCaptions {
     guard let pbft else { return table.rows.filter { $0.id == id }.flatMap(deliveryLines) }
     return switch id {
     case .report(let sender, let version):
-      table.record.viewChanges.filter { $0.sender == sender && $0.number == version }.flatMap(
+      table.record.viewChanges.filter { $0.sender == sender && $0.version == version }.flatMap(
         pbft.lines)
     case .result(let index): table.derivations.dropFirst(index).prefix(1).flatMap(pbft.lines)
     }

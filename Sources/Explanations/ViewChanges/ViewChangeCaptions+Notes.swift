@@ -27,17 +27,18 @@ extension ViewChangeCaptions {
     let waiting: [ViewChangeNote] = table.hasBegun ? waitingNotes(pbft) : []
     var notes: [ViewChangeNote] = [
       ViewChangeNote(
-        .progress, [true, false].map { pbft.states(byName: $0, withPrimary: waiting.isEmpty) })
+        .progress,
+        [true, false].map { pbft.progressSummary(byName: $0, withPrimary: waiting.isEmpty) })
     ]
-    notes += table.derivations.flatMap(pbft.refusals).map {
+    notes += table.derivations.flatMap(pbft.newViewRejections).map {
       ViewChangeNote(.rejection, ["NEW-VIEW: \($0)."])
     }
-    notes += pbft.refusedAsks.map { ViewChangeNote(.rejection, [$0 + "."]) }
+    notes += pbft.viewChangeRejections.map { ViewChangeNote(.rejection, [$0 + "."]) }
     notes += waiting + timeoutNotes
     if let derivation = table.derivations.first { notes += choiceNotes(derivation, pbft, selected) }
     notes += pbft.rollbacks.map { ViewChangeNote(.background, $0.map { $0 + "." }) }
     let details: [String] =
-      table.members.flatMap(pbft.standing)
+      table.members.flatMap(pbft.statusLines)
       + (table.hasBegun ? table.record.viewChanges.flatMap(pbft.lines) : pbft.explanation)
     return notes + details.map { ViewChangeNote(.detail, [$0]) }
   }
@@ -47,22 +48,28 @@ extension ViewChangeCaptions {
     var notes: [ViewChangeNote] = []
     var backups: [(replica: ReplicaID, awaited: String)] = []
     let isPrimaryCollecting: Bool =
-      !world.isCrashed(pbft.primary) && table.record.asked[pbft.primary.index] != nil
+      !world.isCrashed(pbft.primary) && table.record.initiations[pbft.primary.index] != nil
     for id in table.members {
       let sentence: String = "\(id) \(pbft.sentence(id))."
       switch table.record.progress(of: id, in: world) {
-      case .collects(let have, let need) where have < need.now:
+      case .collectingViewChanges(let have, let need) where have < need.effectiveCount:
         notes.append(
           ViewChangeNote(
             .waiting,
-            [sentence, "\(id) waits for \(pluralised(need.now - have, "more VIEW-CHANGE"))."]))
-      case .collects, .obstructed, .verifies: notes.append(ViewChangeNote(.waiting, [sentence]))
-      case .notAsked(_, _, let have, let need) where id == pbft.primary && have < need.now:
+            [
+              sentence,
+              "\(id) waits for \(pluralised(need.effectiveCount - have, "more VIEW-CHANGE")).",
+            ]))
+      case .collectingViewChanges, .obstructed, .verifyingViewChanges:
+        notes.append(ViewChangeNote(.waiting, [sentence]))
+      case .inLowerView(_, _, let have, let need)
+      where id == pbft.primary && have < need.effectiveCount:
         let hasTimer: Bool = pbft.pendingTimers.contains {
           $0.owner == .replica(id) && $0.name == .viewChange
         }
         let missing: String =
-          pluralised(need.now - have, "more VIEW-CHANGE") + (hasTimer ? " or its timeout" : "")
+          pluralised(need.effectiveCount - have, "more VIEW-CHANGE")
+          + (hasTimer ? " or its timeout" : "")
         notes.append(
           ViewChangeNote(
             .waiting,
@@ -70,11 +77,11 @@ extension ViewChangeCaptions {
               "The new primary \(id) joins after \(missing).",
               "\(id) joins after \(missing).",
             ]))
-      case .waitsForOthers(let have, let need) where !isPrimaryCollecting:
-        backups.append((id, pluralised(need.now - have, "more VIEW-CHANGE")))
+      case .waitsForViewChanges(let have, let need) where !isPrimaryCollecting:
+        backups.append((id, pluralised(need.effectiveCount - have, "more VIEW-CHANGE")))
       // The first note names the replicas to which the NEW-VIEW is in flight.
       case .waitsForNewView(let arrival)
-      where arrival.map({ $0.fate.arrives == nil }) ?? !isPrimaryCollecting:
+      where arrival.map({ $0.status.arrivalTime == nil }) ?? !isPrimaryCollecting:
         backups.append((id, awaited(arrival, from: pbft.primary)))
       default: break
       }
@@ -105,13 +112,13 @@ extension ViewChangeCaptions {
   /// What a backup without a valid NEW-VIEW waits for.
   private func awaited(_ arrival: DeliveryRecord?, from primary: ReplicaID) -> String {
     let timeout: String = "a timeout and view \(table.view.next.name)"
-    if world.isCrashed(primary), arrival?.fate.isPending != true {
+    if world.isCrashed(primary), arrival?.status.isPending != true {
       return "\(timeout), as \(primary) has crashed"
     }
-    return switch arrival?.fate.mark {
+    return switch arrival?.status.category {
     case .held: "the NEW-VIEW, which is held back"
     case .lost: "a resent NEW-VIEW, or else \(timeout)"
-    case .refused: "a valid NEW-VIEW, or else \(timeout)"
+    case .rejected: "a valid NEW-VIEW, or else \(timeout)"
     default: "a NEW-VIEW, or else \(timeout)"
     }
   }
@@ -119,16 +126,18 @@ extension ViewChangeCaptions {
   /// A note on the replicas whose timeout has doubled after consecutive view changes (§4.5.2).
   private var timeoutNotes: [ViewChangeNote] {
     let base: Duration = world.settings.viewChangeTimeout
-    let patient: [ReplicaID] = table.members.filter { id in
-      !world.isCrashed(id) && world.wait(of: id) > base
+    let backedOff: [ReplicaID] = table.members.filter { id in
+      !world.isCrashed(id) && world.currentTimeout(of: id) > base
         && !world.timeoutOverrides.contains { $0.replica == id }
     }
-    guard !patient.isEmpty, table.view == table.views.last else { return [] }
-    let waits: [String] = patient.map(world.wait).uniqued().map { wait in
-      "\(wait.text) at " + EventFormatter.list(patient.filter { world.wait(of: $0) == wait })
+    guard !backedOff.isEmpty, table.view == table.views.last else { return [] }
+    let timeoutTexts: [String] = backedOff.map(world.currentTimeout).uniqued().map { wait in
+      "\(wait.text) at "
+        + EventFormatter.list(backedOff.filter { world.currentTimeout(of: $0) == wait })
     }
     let texts: [String] = [
-      waits.joined(separator: "; "), (patient.map(world.wait).max() ?? base).text,
+      timeoutTexts.joined(separator: "; "),
+      (backedOff.map(world.currentTimeout).max() ?? base).text,
     ]
     return [
       ViewChangeNote(
@@ -142,7 +151,7 @@ extension ViewChangeCaptions {
   )
     -> [ViewChangeNote]
   {
-    guard !derivation.members.isEmpty else {
+    guard !derivation.viewChanges.isEmpty else {
       let usable: String =
         world.settings.usesMACs ? "acknowledged VIEW-CHANGE" : "VIEW-CHANGE to compute O from"
       let text: String = "Nothing to re-propose yet: \(pbft.primary) holds no \(usable)."
@@ -150,8 +159,8 @@ extension ViewChangeCaptions {
         ? [ViewChangeNote(.choice, [text])] : []
     }
     var notes: [ViewChangeNote] = []
-    if let decision = derivation.decision, derivation.members.count >= decision.quorum {
-      notes += pbft.checkpointChoice(decision, of: derivation.members.count).map {
+    if let decision = derivation.decision, derivation.viewChanges.count >= decision.quorum {
+      notes += pbft.checkpointChoice(decision, of: derivation.viewChanges.count).map {
         ViewChangeNote(decision.checkpoint == nil ? .problem : .background, $0.map(\.sentenceCased))
       }
     }
@@ -173,9 +182,9 @@ extension ViewChangeCaptions {
         : row.isWrong
           ? .problem
           : isDisputed(row) || row == derivation.rows.last && !hasDispute ? .choice : .background
-      let lead: String = lead(row.sequence)
+      let prefix: String = notePrefix(row.sequence)
       notes.append(
-        ViewChangeNote(importance, pbft.reasons(row, derivation).map { "\(lead): \($0)." }))
+        ViewChangeNote(importance, pbft.reasons(row, derivation).map { "\(prefix): \($0)." }))
       notes += pbft.objections(row, derivation).map {
         ViewChangeNote(importance, $0.map { $0 + "." })
       }
@@ -194,7 +203,7 @@ extension ViewChangeCaptions {
   }
 
   /// Returns the start of a note about sequence number `n`, such as `seq 5 gets B`.
-  func lead(_ n: SequenceNumber) -> String {
+  func notePrefix(_ n: SequenceNumber) -> String {
     guard case .proposed(let digest)? = table.results[0].entries[n] else { return n.label }
     return
       "\(n.label) \(table.results[0].status == .sent ? "gets" : "would get") \(formatter.phrase(for: digest))"

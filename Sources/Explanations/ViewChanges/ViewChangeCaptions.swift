@@ -24,36 +24,43 @@ package struct ViewChangeCaptions: Sendable {
       : nil
   }
 
-  var known: ReplicationProtocol { world.settings.protocol }
-  var viewName: String { "\(known.terms.view) \(table.view.name)" }
+  var replicationProtocol: ReplicationProtocol { world.settings.protocol }
+  var viewName: String { "\(replicationProtocol.terms.view) \(table.view.name)" }
   /// The number of view-change votes that the new primary needs.
-  var need: VoteRequirement { world.settings(of: table.view).need(.newView) }
+  var need: VoteRequirement { world.settings(of: table.view).voteRequirement(for: .newView) }
 
   /// The table's name, and alternative texts about the new primary and its quorum to append, the
   /// longest first.
   package var title: (name: String, facts: [String]) {
-    let reports: String = known.viewChangeVoteKind.plural
+    let reports: String = replicationProtocol.viewChangeVoteKind.plural
     guard let primary = table.primary else {
-      return ("Next election", [": a candidate needs \(need.now) \(reports)", ""])
+      return ("Next election", [": a candidate needs \(need.effectiveCount) \(reports)", ""])
     }
     let name: String =
-      known.hasBallots
+      replicationProtocol.hasBallots
       ? "Election of \(viewName)" : "\(table.hasBegun ? "Change" : "Next change") to \(viewName)"
-    let who: String =
+    let primaryText: String =
       (world.settings.usesMACs ? " with MACs" : "")
-      + ": \(known.hasBallots ? "candidate" : "new primary") \(primary)"
+      + ": \(replicationProtocol.hasBallots ? "candidate" : "new primary") \(primary)"
     let long: [String] =
       pbft.map {
-        ["\(who) (\($0.order)) needs \(need) \(reports)", "\(who) needs \(need) \(reports)"]
+        [
+          "\(primaryText) (\($0.primaryFormula)) needs \(need) \(reports)",
+          "\(primaryText) needs \(need) \(reports)",
+        ]
       } ?? []
     return (
-      name, long + ["\(who) needs \(need.now) \(reports)", "\(who) needs \(need.now)", who, ""]
+      name,
+      long + [
+        "\(primaryText) needs \(need.effectiveCount) \(reports)",
+        "\(primaryText) needs \(need.effectiveCount)", primaryText, "",
+      ]
     )
   }
 
   /// The names of the four stages of a view change, in a long and a short version.
   package var stages: [[String]] {
-    switch known {
+    switch replicationProtocol {
     case .pbft:
       [
         ["time out", "collect VIEW-CHANGEs", "send NEW-VIEW", "check and enter"],
@@ -74,13 +81,13 @@ package struct ViewChangeCaptions: Sendable {
 
   /// The two-line heading of the sender column.
   package var senderHeading: [String] {
-    [known.viewChangeVoteKind.rawValue, pbft == nil ? "from" : "from (V)"]
+    [replicationProtocol.viewChangeVoteKind.rawValue, pbft == nil ? "from" : "from (V)"]
   }
 
   /// The two-line heading of the column of checkpoints (PBFT) or last normal views (VR); empty in
   /// Multi-Paxos.
   package var baseHeading: [String] {
-    known.hasBallots ? [] : pbft == nil ? ["normal", "view"] : ["check-", "point"]
+    replicationProtocol.hasBallots ? [] : pbft == nil ? ["normal", "view"] : ["check-", "point"]
   }
 
   /// Returns alternative headings for the sequence-number columns.
@@ -88,7 +95,7 @@ package struct ViewChangeCaptions: Sendable {
   /// Set `namesSequences` if the columns' own headings are too narrow to include "seq".
   package func entryHeading(namesSequences: Bool) -> [String] {
     let (verb, unit): (String, String) =
-      switch known {
+      switch replicationProtocol {
       case .pbft: (world.settings.usesMACs ? "claimed" : "prepared", "view")
       case .vr: ("log", "")
       case .paxos: ("accepted", "ballot")
@@ -116,8 +123,9 @@ package struct ViewChangeCaptions: Sendable {
   /// Returns the label of a result row, such as `NEW-VIEW (O)`.
   package func name(ofResult index: Int) -> String {
     let name: String =
-      known.hasBallots
-      ? "re-proposed" : known.viewChangeKinds[known.viewChangeKinds.count - 1].rawValue
+      replicationProtocol.hasBallots
+      ? "re-proposed"
+      : replicationProtocol.viewChangeKinds[replicationProtocol.viewChangeKinds.count - 1].rawValue
     return table.results.count > 1 ? "\(name) \(index + 1)" : pbft == nil ? name : "\(name) (O)"
   }
 
@@ -131,10 +139,10 @@ package struct ViewChangeCaptions: Sendable {
     case .forged: "forged"
     case .altered: "altered"
     case .sentByTwin: "2nd copy"
-    case .notAsked: table.isAbandoned ? "did not ask" : "not yet"
+    case .notStarted: table.isAbandoned ? "did not ask" : "not yet"
     case .crashed: "crashed"
-    case .entered: known.hasBallots ? "promised" : "entered"
-    case .movedOn(let view): "in \(known.terms.view) \(view.name)"
+    case .entered: replicationProtocol.hasBallots ? "promised" : "entered"
+    case .movedOn(let view): "in \(replicationProtocol.terms.view) \(view.name)"
     case .provisional: row.hasEntries ? "(so far)" : ""
     case .sent: "from \(row.sender)"
     case .withheld: "(withheld)"
@@ -145,14 +153,14 @@ package struct ViewChangeCaptions: Sendable {
   package func word(for delivery: ViewChangeTable.Delivery) -> String {
     if delivery.needsAcknowledgement { return "needs ACK" }
     let isResult: Bool = delivery.kind == .newView || delivery.kind == .startView
-    return switch (delivery.record.fate, delivery.record.fate.mark) {
+    return switch (delivery.record.status, delivery.record.status.category) {
     case (.own, _): "own"
     case (.gone, _): "forgotten"
-    case (_, .onItsWay): "in flight"
+    case (_, .inFlight): "in flight"
     case (_, .held): "held"
-    case (_, .counts): isResult ? "entered" : "arrived"
+    case (_, .counted): isResult ? "entered" : "arrived"
     case (_, .kept): isResult ? "checking" : "buffered"
-    case (_, .refused): "rejected"
+    case (_, .rejected): "rejected"
     case (_, .lost): "lost"
     case (_, .late): "too late"
     case (_, .withheld): "withheld"

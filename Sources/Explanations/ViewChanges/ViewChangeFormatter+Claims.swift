@@ -17,31 +17,31 @@ extension ViewChangeFormatter {
   }
 
   /// Names VIEW-CHANGEs by author, as in `R3's VIEW-CHANGE` or `the VIEW-CHANGEs of R2 and R3`.
-  func possessive(_ authors: [ReplicaID]) -> String {
+  func viewChangesPhrase(of authors: [ReplicaID]) -> String {
     authors.count == 1 ? "\(authors[0])'s VIEW-CHANGE" : "the VIEW-CHANGEs of \(list(authors))"
   }
 
   /// Describes what the new primary needs before it can send NEW-VIEW, as a verb phrase to follow
   /// its name.
-  func state(_ obstacle: NewViewObstacle) -> String {
+  func describe(_ obstacle: NewViewObstacle) -> String {
     switch obstacle {
     case .acknowledgements(let have, let need):
       "needs \(need) VIEW-CHANGEs that others have acknowledged (ACKs), and has \(have)"
     case .checkpoint, .undecided:
-      "\(formatter.predicate(obstacle)), so it needs another VIEW-CHANGE"
-    case .missingBody: formatter.predicate(obstacle)
+      "\(formatter.verbPhrase(obstacle)), so it needs another VIEW-CHANGE"
+    case .missingBody: formatter.verbPhrase(obstacle)
     }
   }
 
   /// Lists replicas with the required count, as in `R1 and R2 (2 needed)`.
-  private func counted(_ replicas: [ReplicaID], _ need: Int) -> String {
+  private func listWithThreshold(_ replicas: [ReplicaID], _ need: Int) -> String {
     "\(replicas.isEmpty ? "no replica" : list(replicas)) (\(need) needed)"
   }
 
   // MARK: One VIEW-CHANGE
 
   /// C, P, Q and the acknowledgements of a VIEW-CHANGE in full.
-  func details(of sent: TrackedMessage<ViewChange>, _ claims: Claims) -> [String] {
+  func details(of message: TrackedMessage<ViewChange>, _ claims: Claims) -> [String] {
     func requests(_ entries: [Claims.Entry]) -> String {
       entries.isEmpty
         ? "nothing"
@@ -59,12 +59,13 @@ extension ViewChangeFormatter {
       "Q claims as pre-prepared: " + requests(claims.prePrepared),
     ]
     let need: Int = viewChangeRecord.acknowledgementsNeeded(in: world)
-    if sent.sender != primary, need > 0 {
-      let acknowledgers: [ReplicaID] = viewChangeRecord.acknowledgers(of: sent.content, in: world)
-      lines.append("acknowledged to \(primary) by " + counted(acknowledgers, need))
+    if message.sender != primary, need > 0 {
+      let acknowledgers: [ReplicaID] = viewChangeRecord.acknowledgers(
+        of: message.content, in: world)
+      lines.append("acknowledged to \(primary) by " + listWithThreshold(acknowledgers, need))
     }
-    if !sent.content.isOfAuthor {
-      lines.append("forged: the MACs were not made with the keys of \(sent.sender)")
+    if !message.content.isFromClaimedSender {
+      lines.append("forged: the MACs were not made with the keys of \(message.sender)")
     }
     return lines
   }
@@ -76,8 +77,8 @@ extension ViewChangeFormatter {
   /// Each explanation has several wordings, the longest first.
   package func checkpointChoice(_ decision: ClaimDecision, of count: Int) -> [[String]] {
     guard count >= decision.quorum || decision.checkpoint != nil else {
-      let have: String = "V has \(count) of the \(decision.quorum) VIEW-CHANGEs needed"
-      return [["\(have) to choose a checkpoint and compute O", have]]
+      let countText: String = "V has \(count) of the \(decision.quorum) VIEW-CHANGEs needed"
+      return [["\(countText) to choose a checkpoint and compute O", countText]]
     }
     let chosen: Int? = decision.checkpoints.firstIndex { $0 == decision.checkpoint }
     return decision.checkpoints.prefix((chosen ?? .max - 1) + 1).map { candidate in
@@ -88,20 +89,24 @@ extension ViewChangeFormatter {
         "\(candidate.entry.sequence.number)"
         + (isDisputed ? " (\(candidate.entry.digest.description.prefix(4)))" : "")
       let isChosen: Bool = candidate == decision.checkpoint
-      let lead: String = isChosen ? "starts from checkpoint \(n)" : "cannot use checkpoint \(n)"
+      let prefix: String = isChosen ? "starts from checkpoint \(n)" : "cannot use checkpoint \(n)"
       if isChosen,
-        candidate.holders.count < decision.weak || candidate.notAhead.count < decision.quorum
+        candidate.holders.count < decision.weakQuorum
+          || candidate.replicasAtOrBelow.count < decision.quorum
       {
-        let reason: String = "\(lead), as \(disabled(.checkpointChoice))"
-        return ["\(reason): held by \(counted(candidate.holders, decision.weak))", reason]
+        let reason: String = "\(prefix), as \(disabled(.checkpointChoice))"
+        return [
+          "\(reason): held by \(listWithThreshold(candidate.holders, decision.weakQuorum))", reason,
+        ]
       }
       let counts: String =
-        "held by \(Self.tally(candidate.holders.count, decision.weak)), "
-        + "not yet passed by \(Self.tally(candidate.notAhead.count, decision.quorum))"
+        "held by \(Self.tally(candidate.holders.count, decision.weakQuorum)), "
+        + "not yet passed by \(Self.tally(candidate.replicasAtOrBelow.count, decision.quorum))"
       return [
-        "\(lead): held by \(counted(candidate.holders, decision.weak)), "
-          + "not yet passed by \(counted(candidate.notAhead, decision.quorum))",
-        "\(lead): \(counts)", "\(isChosen ? marks.done : marks.refused) checkpoint \(n): \(counts)",
+        "\(prefix): held by \(listWithThreshold(candidate.holders, decision.weakQuorum)), "
+          + "not yet passed by \(listWithThreshold(candidate.replicasAtOrBelow, decision.quorum))",
+        "\(prefix): \(counts)",
+        "\(isChosen ? marks.done : marks.refused) checkpoint \(n): \(counts)",
       ]
     }
   }
@@ -128,12 +133,12 @@ extension ViewChangeFormatter {
     case .chosen(let entry):
       if derivation.isDecided, row.computed == nil { return [disabled(.preparedNullKept)] }
       if let chosen = claims.candidates.first(where: { $0.entry == entry }) {
-        if chosen.vouchers.count < decision.weak { return [disabled(.vouchedPrepared)] }
-        if chosen.unopposed.count < decision.quorum { return [disabled(.noConflict)] }
+        if chosen.vouchers.count < decision.weakQuorum { return [disabled(.vouchedPrepared)] }
+        if chosen.nonConflictingReplicas.count < decision.quorum { return [disabled(.noConflict)] }
       }
       let request: String = formatter.phrase(for: entry.digest)
       return [
-        "\(decision.weak) or more pre-prepared \(request), and \(decision.quorum) or more claim nothing that conflicts",
+        "\(decision.weakQuorum) or more pre-prepared \(request), and \(decision.quorum) or more claim nothing that conflicts",
         "\(request) is vouched for and has no conflict", "no conflict",
       ]
     }
@@ -148,28 +153,37 @@ extension ViewChangeFormatter {
     guard let decision = derivation.decision else { return [""] }
     let digest: Digest = candidate.entry.digest
     let request: String = formatter.isMadeUp(digest) ? "it" : formatter.name(of: digest)
-    if candidate.vouchers.count < decision.weak, !derivation.rulesOff.contains(.vouchedPrepared) {
-      let who: String =
+    if candidate.vouchers.count < decision.weakQuorum,
+      !derivation.rulesOff.contains(.vouchedPrepared)
+    {
+      let replicaList: String =
         candidate.vouchers.isEmpty ? "no replica" : "only \(list(candidate.vouchers))"
       return [
-        "\(who) pre-prepared \(request) in view \(candidate.entry.view.name) or later, so the claim may be invented",
-        "\(who) pre-prepared \(request), so it may be invented", "\(who) pre-prepared \(request)",
+        "\(replicaList) pre-prepared \(request) in view \(candidate.entry.view.name) or later, so the claim may be invented",
+        "\(replicaList) pre-prepared \(request), so it may be invented",
+        "\(replicaList) pre-prepared \(request)",
         "too few vouch",
       ]
     }
-    if candidate.unopposed.count < decision.quorum, !derivation.rulesOff.contains(.noConflict) {
-      let others: [ViewChange] = derivation.members.filter {
-        !candidate.unopposed.contains($0.replica)
+    if candidate.nonConflictingReplicas.count < decision.quorum,
+      !derivation.rulesOff.contains(.noConflict)
+    {
+      let others: [ViewChange] = derivation.viewChanges.filter {
+        !candidate.nonConflictingReplicas.contains($0.replica)
       }
       let rivals: [ReplicaID] = others.filter { $0.low < candidate.entry.sequence }.map(\.replica)
       guard !rivals.isEmpty else {
-        let who: String = list(others.map(\.replica).sorted())
-        return ["\(who) discarded this seq and cannot rule out a conflict", "\(who) discarded it"]
+        let replicaList: String = list(others.map(\.replica).sorted())
+        return [
+          "\(replicaList) discarded this seq and cannot rule out a conflict",
+          "\(replicaList) discarded it",
+        ]
       }
-      let who: String = list(rivals.sorted())
+      let replicaList: String = list(rivals.sorted())
       return [
-        "\(who) prepared something else in that view, or something in a later view",
-        "\(who) prepared something else", "conflicts with \(names(rivals.sorted()))", "conflict",
+        "\(replicaList) prepared something else in that view, or something in a later view",
+        "\(replicaList) prepared something else", "conflicts with \(names(rivals.sorted()))",
+        "conflict",
       ]
     }
     return ["it passes too, but the claim above comes first", "the claim above wins"]
@@ -177,16 +191,16 @@ extension ViewChangeFormatter {
 
   /// Lists the replicas that support each claim for a sequence number and, if no claim is chosen,
   /// those that allow a null request.
-  package func counts(_ row: ClaimDecision.Row, _ decision: ClaimDecision) -> [String] {
+  package func supportLines(_ row: ClaimDecision.Row, _ decision: ClaimDecision) -> [String] {
     let claims: [String] = Self.candidates(row).map { candidate in
       "\(formatter.phrase(for: candidate.entry.digest)) from view \(candidate.entry.view.name), "
         + "claimed by \(list(candidate.claimants)): no conflict at "
-        + "\(counted(candidate.unopposed, decision.quorum)); vouched for by "
-        + counted(candidate.vouchers, decision.weak)
+        + "\(listWithThreshold(candidate.nonConflictingReplicas, decision.quorum)); vouched for by "
+        + listWithThreshold(candidate.vouchers, decision.weakQuorum)
     }
     if case .chosen = row.outcome { return claims }
     return claims + [
-      "null, which needs replicas that prepared nothing: allowed by \(counted(row.unprepared, decision.quorum))"
+      "null, which needs replicas that prepared nothing: allowed by \(listWithThreshold(row.unprepared, decision.quorum))"
     ]
   }
 }

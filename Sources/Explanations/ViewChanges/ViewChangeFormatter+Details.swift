@@ -8,40 +8,41 @@ extension ViewChangeFormatter {
   /// Describes the whole view change, one fact per line.
   package func lines(_ derivations: [NewViewDerivation]) -> [String] {
     let title: String =
-      "the primary of \(name) is \(primary) (\(order)), which needs \(need(.newView)) VIEW-CHANGEs"
-    let replicas: [String] = members.flatMap(standing)
-    guard hasBegun else { return [title, states()] + explanation + replicas }
-    return [title, states()] + viewChangeRecord.viewChanges.flatMap(lines) + refusedAsks
+      "the primary of \(name) is \(primary) (\(primaryFormula)), which needs \(need(.newView)) VIEW-CHANGEs"
+    let replicas: [String] = members.flatMap(statusLines)
+    guard hasBegun else { return [title, progressSummary()] + explanation + replicas }
+    return [title, progressSummary()] + viewChangeRecord.viewChanges.flatMap(lines)
+      + viewChangeRejections
       + rollbacks.map { $0[0] } + derivations.flatMap(lines) + replicas
   }
 
   /// Describes a replica's progress and timer, and the progress of its second instance if it runs
   /// twice.
-  package func standing(of id: ReplicaID) -> [String] {
+  package func statusLines(of id: ReplicaID) -> [String] {
     ["\(id) " + [sentence(id), timer(id)].filter { !$0.isEmpty }.joined(separator: "; ")]
-      + (secondCopy(id).map { ["\(id)' \($0)"] } ?? [])
+      + (twinStatus(id).map { ["\(id)' \($0)"] } ?? [])
   }
 
   /// A VIEW-CHANGE: why it was sent, its h, C and P, and where it has arrived.
-  package func lines(_ sent: TrackedMessage<ViewChange>) -> [String] {
+  package func lines(_ message: TrackedMessage<ViewChange>) -> [String] {
     let origin: String =
-      switch viewChangeRecord.origin(of: sent, in: world) {
+      switch viewChangeRecord.origin(of: message, in: world) {
       case .replica(let initiation):
-        "\(sent.copies.isEmpty ? "made" : "sent") at \(initiation.time.rounded) s, "
+        "\(message.copies.isEmpty ? "made" : "sent") at \(initiation.time.rounded) s, "
           + initiation.cause.phrase
-      case .twin: "sent at \(sent.time.rounded) s"
-      case .forged: "sent at \(sent.time.rounded) s, forged"
-      case .altered: "sent at \(sent.time.rounded) s, without part of the true report"
+      case .twin: "sent at \(message.time.rounded) s"
+      case .forged: "sent at \(message.time.rounded) s, forged"
+      case .altered: "sent at \(message.time.rounded) s, without part of the true report"
       }
     let contents: [String] =
-      sent.content.claims.map { details(of: sent, $0) } ?? certificates(in: sent)
-    return ([origin] + contents + [deliveries(of: sent, to: members)]).map {
-      "VIEW-CHANGE from \(sender(sent)): \($0)"
+      message.content.claims.map { details(of: message, $0) } ?? certificates(in: message)
+    return ([origin] + contents + [deliveries(of: message, to: members)]).map {
+      "VIEW-CHANGE from \(sender(message)): \($0)"
     }
   }
 
-  private func certificates(in sent: TrackedMessage<ViewChange>) -> [String] {
-    let stable = sent.content.stable
+  private func certificates(in message: TrackedMessage<ViewChange>) -> [String] {
+    let stable = message.content.stable
     let signers: [ReplicaID] = stable.checkpoints.map(\.replica).sorted()
     let proof: String =
       signers.isEmpty
@@ -49,15 +50,15 @@ extension ViewChangeFormatter {
       : "C has CHECKPOINTs from \(list(signers)) for state digest "
         + (stable.digest.map { String($0.description.prefix(8)) } ?? "(none)")
     var lines: [String] = ["h = \(stable.sequence.number), \(proof)"]
-    if sent.content.prepared.isEmpty {
+    if message.content.prepared.isEmpty {
       lines.append("P is empty, because no request above h has prepared")
     }
-    lines += sent.content.prepared.map { "P has \($0.sequence.label) = \(text(of: $0))" }
-    let signature: Signature = sent.content.signature
-    if signature.signedBy != .replica(sent.sender) {
+    lines += message.content.prepared.map { "P has \($0.sequence.label) = \(text(of: $0))" }
+    let signature: Signature = message.content.signature
+    if signature.signedBy != .replica(message.sender) {
       let verb: String = signature.authenticator.isEmpty ? "signed" : "authenticated"
       lines.append(
-        "the message claims to be from \(sent.sender) but is \(verb) by "
+        "the message claims to be from \(message.sender) but is \(verb) by "
           + (signature.signedBy?.description ?? "no known key"))
     }
     return lines
@@ -68,10 +69,10 @@ extension ViewChangeFormatter {
       + "\(proof.prePrepare.replica), PREPAREs from \(list(proof.prepares.map(\.replica).sorted())))"
   }
 
-  private func deliveries<Content>(of sent: TrackedMessage<Content>, to replicas: [ReplicaID])
+  private func deliveries<Content>(of message: TrackedMessage<Content>, to replicas: [ReplicaID])
     -> String
   {
-    replicas.map { "\($0) \(words(sent.arrival(at: $0)))" }.joined(separator: ", ")
+    replicas.map { "\($0) \(deliveryPhrase(message.arrival(at: $0)))" }.joined(separator: ", ")
   }
 
   // MARK: The NEW-VIEW
@@ -79,14 +80,15 @@ extension ViewChangeFormatter {
   /// Describes a NEW-VIEW: its set V, the range of O, its delivery to each backup, and the reason
   /// for each entry of O.
   package func lines(_ derivation: NewViewDerivation) -> [String] {
-    guard !derivation.members.isEmpty || derivation.newView != nil else {
-      return [withoutViewChanges]
+    guard !derivation.viewChanges.isEmpty || derivation.newView != nil else {
+      return [noViewChangesText]
     }
     var lines: [String] = [heading(derivation)] + bounds(derivation)
-    if let sent = derivation.newView {
-      lines.append("NEW-VIEW: " + deliveries(of: sent, to: members.filter { $0 != sent.sender }))
+    if let message = derivation.newView {
+      lines.append(
+        "NEW-VIEW: " + deliveries(of: message, to: members.filter { $0 != message.sender }))
     }
-    lines += refusals(derivation)
+    lines += newViewRejections(derivation)
     if derivation.rows.isEmpty, derivation.isDecided { lines.append(nothingToPropose) }
     lines += derivation.rows.flatMap { self.lines($0, derivation) }
     let last: SequenceNumber = derivation.decision?.rows.last?.sequence ?? derivation.selection.maxS
@@ -102,7 +104,7 @@ extension ViewChangeFormatter {
       : "O is empty: V has no prepared certificate above min-s"
   }
 
-  private var withoutViewChanges: String {
+  private var noViewChangesText: String {
     if !viewChangeRecord.heldByPrimary(in: world).isEmpty {
       return "The new primary \(primary) has no acknowledged VIEW-CHANGE yet."
     }
@@ -112,31 +114,31 @@ extension ViewChangeFormatter {
   }
 
   private func heading(_ derivation: NewViewDerivation) -> String {
-    let lead: String
-    if let sent = derivation.newView {
+    let prefix: String
+    if let message = derivation.newView {
       let index: Int =
         viewChangeRecord.newViews.firstIndex {
-          $0.sender == sent.sender && $0.number == sent.number
+          $0.sender == message.sender && $0.version == message.version
         } ?? 0
       let title: String = viewChangeRecord.newViews.count > 1 ? "NEW-VIEW \(index + 1)" : "NEW-VIEW"
-      lead =
-        sent.isKeptBack
-        ? "\(title) withheld by \(sent.sender)"
-        : "\(title) from \(sent.sender) at \(sent.time.rounded) s"
+      prefix =
+        message.isWithheld
+        ? "\(title) withheld by \(message.sender)"
+        : "\(title) from \(message.sender) at \(message.time.rounded) s"
     } else if !derivation.isDecided {
-      lead = "No NEW-VIEW yet"
+      prefix = "No NEW-VIEW yet"
     } else {
       let isTooLate: Bool = world.isCrashed(primary) || world.summary(of: primary).view > view
-      lead = isTooLate ? "If \(primary) had sent NEW-VIEW" : "If \(primary) sent NEW-VIEW now"
+      prefix = isTooLate ? "If \(primary) had sent NEW-VIEW" : "If \(primary) sent NEW-VIEW now"
     }
     let isFiltered: Bool = derivation.decision != nil && derivation.newView == nil
-    return "\(lead): V = \(isFiltered ? "acknowledged " : "")VIEW-CHANGEs of "
-      + "\(names(derivation.members.map(\.replica).sorted())), O = PRE-PREPAREs"
+    return "\(prefix): V = \(isFiltered ? "acknowledged " : "")VIEW-CHANGEs of "
+      + "\(names(derivation.viewChanges.map(\.replica).sorted())), O = PRE-PREPAREs"
   }
 
   private func bounds(_ derivation: NewViewDerivation) -> [String] {
     if let decision = derivation.decision {
-      return checkpointChoice(decision, of: derivation.members.count).map { $0[0] }
+      return checkpointChoice(decision, of: derivation.viewChanges.count).map { $0[0] }
     }
     let (low, high): (Int, Int) = (
       derivation.selection.minS.number, derivation.selection.maxS.number
@@ -151,7 +153,7 @@ extension ViewChangeFormatter {
   /// One sequence number of O: its entry and reason, and with MACs the counts for each claim.
   private func lines(_ row: NewViewRow, _ derivation: NewViewDerivation) -> [String] {
     let label: String = row.sequence.label
-    let lead: String =
+    let prefix: String =
       switch derivation.entry(for: row) {
       case .undecided: "\(label) is undecided"
       case .proposed(let digest), .wrong(let digest?):
@@ -165,24 +167,24 @@ extension ViewChangeFormatter {
       }
       let source: String =
         proofs.isEmpty ? "no certificate" : "certificates " + proofs.joined(separator: "; ")
-      return ["\(lead) (\(source)): \(reason)"]
+      return ["\(prefix) (\(source)): \(reason)"]
     }
-    let counts: [String] = row.claims.map { self.counts($0, decision) } ?? []
-    return ["\(lead): \(reason)"]
+    let counts: [String] = row.claims.map { self.supportLines($0, decision) } ?? []
+    return ["\(prefix): \(reason)"]
       + (counts + objections(row, derivation).map { $0[0] }).map { "\(label): \($0)" }
   }
 
   /// Describes one sequence number of O, including each certificate in V and the replicas that have
   /// already executed it.
   package func details(_ row: NewViewRow, _ derivation: NewViewDerivation) -> [String] {
-    let certificates: [String] = derivation.members.map { member in
+    let certificates: [String] = derivation.viewChanges.map { member in
       member.prepared.first { $0.sequence == row.sequence }.map {
         "\(member.replica) has \(text(of: $0))"
       }
         ?? "\(member.replica) has no prepared certificate for \(row.sequence.label)"
     }
     return lines(row, derivation) + (settings.usesMACs ? [] : certificates)
-      + [executed(row)].compactMap(\.self)
+      + [alreadyExecutedNote(row)].compactMap(\.self)
   }
 
   /// With MACs: why each claim that was not chosen has failed, the longest wording first.

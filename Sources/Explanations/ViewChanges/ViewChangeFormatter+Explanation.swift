@@ -5,15 +5,15 @@ extension ViewChangeFormatter {
   /// The four steps of a view change, adjusted for any disabled rules.
   package var explanation: [String] {
     [
-      "1. A backup's timer expires. " + unless(.timeout, "The backup does nothing.", firstStep),
+      "1. A backup's timer expires. " + stepText(.timeout, "The backup does nothing.", firstStep),
       "2. "
-        + unless(
+        + stepText(
           .join, "No replica joins, however many VIEW-CHANGEs it receives.",
           "A replica that receives \(need(.join)) VIEW-CHANGEs sends its own, even if its timer has not expired."
         ),
       "3. " + thirdStep,
       "4. "
-        + unless(
+        + stepText(
           .newViewComputed,
           "Each backup enters \(name) without checking O.",
           "Each backup recomputes O from V and enters \(name) if the result matches. Otherwise it waits for "
@@ -53,7 +53,7 @@ extension ViewChangeFormatter {
   }
 
   /// Returns `text`, or `disabledText` with a note if the rule is disabled.
-  private func unless(_ rule: Rule, _ instead: String, _ text: String) -> String {
-    isOff(rule) ? "\(instead) (Rule \(rule.name) is disabled.)" : text
+  private func stepText(_ rule: Rule, _ disabledText: String, _ text: String) -> String {
+    isOff(rule) ? "\(disabledText) (Rule \(rule.name) is disabled.)" : text
   }
 }

@@ -10,94 +10,96 @@ extension ViewChangeFormatter {
     switch viewChangeRecord.progress(of: id, in: world) {
     case .crashed(let since):
       return "crashed" + (since.map { " at \($0.rounded) s" } ?? "")
-    case .beyond(let view, let isActive):
+    case .inHigherView(let view, let isActive):
       return isActive
         ? "has moved on to view \(view.name)"
         : "has started a further view change, to view \(view.name)"
-    case .works(let since, let leads):
-      let when = since.map { " at \($0.rounded) s" } ?? ""
-      if leads {
-        if !viewChangeRecord.newViews.isEmpty, viewChangeRecord.newViews.allSatisfy(\.isKeptBack) {
-          return "entered \(name) alone\(when) and withholds the NEW-VIEW"
+    case .active(let since, let isPrimary):
+      let timeSuffix = since.map { " at \($0.rounded) s" } ?? ""
+      if isPrimary {
+        if !viewChangeRecord.newViews.isEmpty, viewChangeRecord.newViews.allSatisfy(\.isWithheld) {
+          return "entered \(name) alone\(timeSuffix) and withholds the NEW-VIEW"
         }
-        return viewChangeRecord.isAlone(id, in: world)
-          ? "entered \(name) alone\(when), and no backup has accepted its NEW-VIEW"
-          : "sent the NEW-VIEW and became the primary of \(name)\(when)"
+        return viewChangeRecord.isAloneInView(id, in: world)
+          ? "entered \(name) alone\(timeSuffix), and no backup has accepted its NEW-VIEW"
+          : "sent the NEW-VIEW and became the primary of \(name)\(timeSuffix)"
       }
-      if let accepted = viewChangeRecord.newViews.first(where: { $0.arrival(at: id).counts }) {
-        let what =
-          !viewChangeRecord.isChecked(at: accepted.arrival(at: id).step, in: world)
-          ? "accepted \(viewChangeRecord.derivation(of: accepted, in: world).isRight ? "the" : "a wrong") NEW-VIEW unchecked (the rule was disabled)"
+      if let accepted = viewChangeRecord.newViews.first(where: { $0.arrival(at: id).isCounted }) {
+        let verification =
+          !viewChangeRecord.isNewViewVerified(at: accepted.arrival(at: id).step, in: world)
+          ? "accepted \(viewChangeRecord.derivation(of: accepted, in: world).isCorrect ? "the" : "a wrong") NEW-VIEW unchecked (the rule was disabled)"
           : "verified O against V"
-        return "\(what) and entered \(name)\(when)"
+        return "\(verification) and entered \(name)\(timeSuffix)"
       }
-      return "entered \(name)\(when)"
-    case .notAsked(let lower, let isActive, let have, let need):
-      guard world.settings(of: lower).members.contains(id) else {
+      return "entered \(name)\(timeSuffix)"
+    case .inLowerView(let currentView, let isActive, let have, let need):
+      guard world.settings(of: currentView).members.contains(id) else {
         return "is a new member and has not reached epoch \(view.epoch) yet"
       }
-      let leads = world.settings(of: lower).primary(of: lower) == id
-      let place =
+      let isPrimary = world.settings(of: currentView).primary(of: currentView) == id
+      let status =
         isActive
-        ? "\(leads ? "is the primary of" : "is a backup in") view \(lower.name)"
-        : "is still changing to view \(lower.name)"
-      guard have > 0 else { return hasBegun ? "\(place) and has not requested \(name)" : place }
+        ? "\(isPrimary ? "is the primary of" : "is a backup in") view \(currentView.name)"
+        : "is still changing to view \(currentView.name)"
+      guard have > 0 else { return hasBegun ? "\(status) and has not requested \(name)" : status }
       return isOff(.join)
-        ? "\(place) and has \(have) of \(need) VIEW-CHANGEs, but rule join is disabled"
-        : "\(place) and has \(have) of the \(need.now) VIEW-CHANGEs needed to join"
-    case .collects(let have, let need):
-      guard have < need.now else {
-        return "has \(have) of \(need.now) VIEW-CHANGEs but sends no NEW-VIEW\(misbehaving(id))"
+        ? "\(status) and has \(have) of \(need) VIEW-CHANGEs, but rule join is disabled"
+        : "\(status) and has \(have) of the \(need.effectiveCount) VIEW-CHANGEs needed to join"
+    case .collectingViewChanges(let have, let need):
+      guard have < need.effectiveCount else {
+        return
+          "has \(have) of \(need.effectiveCount) VIEW-CHANGEs but sends no NEW-VIEW\(faultySuffix(id))"
       }
       return
-        "has \(have) of \(need.now) VIEW-CHANGEs and waits for \(missing(id, need.now - have))"
+        "has \(have) of \(need.effectiveCount) VIEW-CHANGEs and waits for \(missingSenders(id, need.effectiveCount - have))"
     case .obstructed(let obstacle):
-      let isShort: Bool =
+      let needsMoreViewChanges: Bool =
         switch obstacle {
         case .checkpoint, .undecided: !viewChangeRecord.missingViewChanges(id, in: world).isEmpty
         case .acknowledgements, .missingBody: false
         }
-      return formatter.predicate(obstacle)
-        + (isShort ? " and waits for the VIEW-CHANGE of \(missing(id, 1))" : "")
-    case .verifies(let authors):
-      return "cannot verify \(possessive(authors)) in the NEW-VIEW and waits for VIEW-CHANGE-ACKs"
-    case .waitsForOthers(let have, let need):
+      return formatter.verbPhrase(obstacle)
+        + (needsMoreViewChanges ? " and waits for the VIEW-CHANGE of \(missingSenders(id, 1))" : "")
+    case .verifyingViewChanges(let authors):
       return
-        "has \(have) of \(need.now) VIEW-CHANGEs and waits for \(missing(id, need.now - have))"
-    case .waitsForNewView(let arrival): return awaiting(arrival, id)
+        "cannot verify \(viewChangesPhrase(of: authors)) in the NEW-VIEW and waits for VIEW-CHANGE-ACKs"
+    case .waitsForViewChanges(let have, let need):
+      return
+        "has \(have) of \(need.effectiveCount) VIEW-CHANGEs and waits for \(missingSenders(id, need.effectiveCount - have))"
+    case .waitsForNewView(let arrival): return newViewWaitPhrase(arrival, id)
     }
   }
 
-  private func misbehaving(_ id: ReplicaID) -> String {
-    world.misbehaviour(of: id) == nil ? "" : " because it is faulty"
+  private func faultySuffix(_ id: ReplicaID) -> String {
+    world.firstActiveFault(of: id) == nil ? "" : " because it is faulty"
   }
 
   /// Lists the senders whose VIEW-CHANGE a replica is missing, with each message's status and the
   /// earliest arrivals first.
   ///
   /// `count` is how many more the replica needs.
-  private func missing(_ id: ReplicaID, _ count: Int) -> String {
-    let lacks = viewChangeRecord.missingViewChanges(id, in: world).map {
-      lack -> (due: Instant?, text: String) in
-      if let arrives = lack.arrival?.fate.arrives {
-        return (arrives, "\(lack.sender) (arrives at \(arrives.rounded) s)")
+  private func missingSenders(_ id: ReplicaID, _ count: Int) -> String {
+    let entries = viewChangeRecord.missingViewChanges(id, in: world).map {
+      entry -> (due: Instant?, text: String) in
+      if let arrivalTime = entry.arrival?.status.arrivalTime {
+        return (arrivalTime, "\(entry.sender) (arrives at \(arrivalTime.rounded) s)")
       }
-      return (nil, "\(lack.sender) (\(whereabouts(of: lack.sender, lack.arrival?.fate)))")
+      return (nil, "\(entry.sender) (\(missingReason(for: entry.sender, entry.arrival?.status)))")
     }
-    let coming = lacks.filter { $0.due != nil }.sorted {
+    let inFlight = entries.filter { $0.due != nil }.sorted {
       ($0.due ?? .start, $0.text) < ($1.due ?? .start, $1.text)
     }
-    let texts = (coming + lacks.filter { $0.due == nil }).map(\.text)
+    let texts = (inFlight + entries.filter { $0.due == nil }).map(\.text)
     if count == 1 { return texts.joined(separator: " or ") }
     return (texts.count > count ? "\(count) more, from " : "") + texts.joined(separator: ", ")
   }
 
   /// Explains in a few words why a sender's VIEW-CHANGE has not been counted.
-  private func whereabouts(of sender: ReplicaID, _ fate: DeliveryStatus?) -> String {
-    switch fate?.mark {
+  private func missingReason(for sender: ReplicaID, _ deliveryStatus: DeliveryStatus?) -> String {
+    switch deliveryStatus?.category {
     case .held: return "held back"
     case .lost, .withheld: return "lost"
-    case .refused: return "rejected"
+    case .rejected: return "rejected"
     default:
       let replica = world.summary(of: sender)
       if world.isCrashed(sender) { return "crashed" }
@@ -106,13 +108,13 @@ extension ViewChangeFormatter {
     }
   }
 
-  private func awaiting(_ arrival: DeliveryRecord?, _ id: ReplicaID) -> String {
-    switch arrival?.fate {
-    case .judged(let finding) where finding.verdict == .refused:
+  private func newViewWaitPhrase(_ arrival: DeliveryRecord?, _ id: ReplicaID) -> String {
+    switch arrival?.status {
+    case .judged(let result) where result.verdict == .refused:
       return "rejected the NEW-VIEW at \(arrival?.time.rounded ?? "") s: "
-        + formatter.sentence(finding)
-    case .onItsWay(let arrives):
-      return "waits for the NEW-VIEW, which arrives at \(arrives.rounded) s"
+        + formatter.sentence(result)
+    case .onItsWay(let arrivalTime):
+      return "waits for the NEW-VIEW, which arrives at \(arrivalTime.rounded) s"
     case .held: return "waits for the NEW-VIEW, which is held back"
     case .lost(.withheld): return "waits for the NEW-VIEW, which \(primary) withholds"
     case .lost: return "waits for the NEW-VIEW, which was lost"

@@ -6,15 +6,16 @@ internal import Simulation
 extension ViewChangeFormatter {
   /// A line for each batch that was rolled back, in several lengths.
   var rollbacks: [[String]] {
-    let entries: [Claims.Entry] = viewChangeRecord.rollbacks.map { Self.entry($0.undone) }
+    let entries: [Claims.Entry] = viewChangeRecord.rollbacks.map { Self.entry($0.execution) }
     return entries.uniqued().map { entry in
-      let all = viewChangeRecord.rollbacks.filter { Self.entry($0.undone) == entry }
-      let who: [ReplicaID] = all.map(\.replica).sorted()
-      let what: String = "\(formatter.name(of: entry.digest)) at \(entry.sequence.label)"
+      let matching = viewChangeRecord.rollbacks.filter { Self.entry($0.execution) == entry }
+      let replicas: [ReplicaID] = matching.map(\.replica).sorted()
+      let batch: String = "\(formatter.name(of: entry.digest)) at \(entry.sequence.label)"
       return [
-        "\(list(who)) rolled back the tentative execution of \(what) on leaving view \(entry.view.name)",
-        "\(list(who)) rolled back the tentative execution of \(what)",
-        "\(names(who)) rolled back \(what)", "\(who.count) replicas rolled back \(what)",
+        "\(list(replicas)) rolled back the tentative execution of \(batch) on leaving view \(entry.view.name)",
+        "\(list(replicas)) rolled back the tentative execution of \(batch)",
+        "\(names(replicas)) rolled back \(batch)",
+        "\(replicas.count) replicas rolled back \(batch)",
       ]
     }
   }

@@ -8,81 +8,85 @@ extension ViewChangeFormatter {
   }
 
   /// Returns the replica's state; nil if it has crashed.
-  private func running(_ id: ReplicaID) -> Replica? { world.isCrashed(id) ? nil : world.pbft(id) }
+  private func runningReplica(_ id: ReplicaID) -> Replica? {
+    world.isCrashed(id) ? nil : world.pbft(id)
+  }
 
   /// Describes a replica's view-change timer: its deadline, its duration and the effect of its
   /// expiry.
   package func timer(_ id: ReplicaID) -> String {
-    guard let own = running(id) else { return "" }
+    guard let replica = runningReplica(id) else { return "" }
     guard let due = timerDeadline(id) else {
-      return whyNoTimer(own) + (hasOwnTimeout(own) ? ", \(patience(own))" : "")
+      return whyNoTimer(replica) + (hasOwnTimeout(replica) ? ", \(baseTimeoutText(replica))" : "")
     }
-    let until = "expires at \(due.rounded) s"
-    let base = own.settings.viewChangeTimeout
-    let doublings = (0..<64).first { base.doubled($0) >= own.timeout } ?? 0
-    let wait =
+    let expiry = "expires at \(due.rounded) s"
+    let base = replica.settings.viewChangeTimeout
+    let doublings = (0..<64).first { base.doubled($0) >= replica.timeout } ?? 0
+    let timeoutText =
       doublings == 0
-      ? patience(own)
-      : "\(hasOwnTimeout(own) ? "its own " : "")timeout doubled "
-        + "\(doublings == 1 ? "once" : "\(doublings) times"), to \(seconds(own.timeout))"
+      ? baseTimeoutText(replica)
+      : "\(hasOwnTimeout(replica) ? "its own " : "")timeout doubled "
+        + "\(doublings == 1 ? "once" : "\(doublings) times"), to \(seconds(replica.timeout))"
     guard !isOff(.timeout) else {
-      return "\(purpose(own)) \(until) (\(wait)), with no effect because rule timeout is disabled"
+      return
+        "\(timerName(replica)) \(expiry) (\(timeoutText)), with no effect because rule timeout is disabled"
     }
-    return "\(purpose(own)) \(until) (\(wait)), then it requests view \(own.view.next.name) "
-      + "with a timeout of \(seconds(own.nextTimeout))"
+    return
+      "\(timerName(replica)) \(expiry) (\(timeoutText)), then it requests view \(replica.view.next.name) "
+      + "with a timeout of \(seconds(replica.nextTimeout))"
   }
 
   /// Returns whether a command has overridden this replica's view-change timeout.
-  private func hasOwnTimeout(_ own: Replica) -> Bool {
-    own.settings.viewChangeTimeout != world.settings.viewChangeTimeout
+  private func hasOwnTimeout(_ replica: Replica) -> Bool {
+    replica.settings.viewChangeTimeout != world.settings.viewChangeTimeout
   }
 
   /// Formats a replica's base timeout, as in `timeout T = 2 s`, prefixed with "its own" if the
   /// timeout is overridden.
-  private func patience(_ own: Replica) -> String {
-    "\(hasOwnTimeout(own) ? "its own " : "")timeout T = \(seconds(own.settings.viewChangeTimeout))"
+  private func baseTimeoutText(_ replica: Replica) -> String {
+    "\(hasOwnTimeout(replica) ? "its own " : "")timeout T = \(seconds(replica.settings.viewChangeTimeout))"
   }
 
   /// Names a replica's timer by what it is waiting for, as in `its timer for alice/1`.
-  private func purpose(_ own: Replica) -> String {
-    if case .runs(.change) = own.timerState { return "its timer for the reconfiguration" }
-    guard case .runs(.request(let request)) = own.timerState else { return "its timer" }
+  private func timerName(_ replica: Replica) -> String {
+    if case .runs(.change) = replica.timerState { return "its timer for the reconfiguration" }
+    guard case .runs(.request(let request)) = replica.timerState else { return "its timer" }
     // The timer outlives the request's execution only if the rule `timer-stops` is disabled (§4.4).
-    return own.waiting.contains { $0.request == request }
+    return replica.waiting.contains { $0.request == request }
       ? "its timer for \(request)" : "its timer for \(request) (already executed)"
   }
 
-  private func whyNoTimer(_ own: Replica) -> String {
-    guard case .rests(let rest) = own.timerState else { return "timer off" }
+  private func whyNoTimer(_ replica: Replica) -> String {
+    guard case .rests(let reason) = replica.timerState else { return "timer off" }
     // The preceding progress sentence already gives the number of VIEW-CHANGEs received.
-    if case .fewViewChanges(_, let need) = rest {
-      return "timer off until it has \(need.now) VIEW-CHANGEs"
+    if case .fewViewChanges(_, let need) = reason {
+      return "timer off until it has \(need.effectiveCount) VIEW-CHANGEs"
     }
-    return "timer off (\(formatter.why(rest)))"
+    return "timer off (\(formatter.why(reason)))"
   }
 
   /// Describes a replica's timeout, its back-off and its pending requests.
   package func timerDetails(_ id: ReplicaID) -> [String] {
-    guard let own = world.pbft(id) else { return [] }
+    guard let replica = world.pbft(id) else { return [] }
     let backOff: String =
       isOff(.backOff)
       ? "the timeout never grows, because rule back-off is disabled"
-      : own.settings.restores(.backOffByViews)
-        ? "each further view doubles the timeout: \(waits(own))"
-        : "the timeout doubles each time a view change fails: \(waits(own))"
+      : replica.settings.usesLegacy(.backOffByViews)
+        ? "each further view doubles the timeout: \(backOffSequence(replica))"
+        : "the timeout doubles each time a view change fails: \(backOffSequence(replica))"
     var texts: [String] = [
-      "\(patience(own)); its current timeout: \(seconds(own.timeout))", backOff,
+      "\(baseTimeoutText(replica)); its current timeout: \(seconds(replica.timeout))", backOff,
     ]
-    if !own.waiting.isEmpty {
+    if !replica.waiting.isEmpty {
       texts.append(
-        "pending requests: " + own.waiting.map { "\($0.request)" }.joined(separator: ", "))
+        "pending requests: " + replica.waiting.map { "\($0.request)" }.joined(separator: ", "))
     }
     return texts
   }
 
   /// Lists the first four timeouts of a replica's exponential back-off.
-  private func waits(_ own: Replica) -> String {
-    (0..<4).map { seconds(own.settings.viewChangeTimeout.doubled($0)) }.joined(separator: ", ")
+  private func backOffSequence(_ replica: Replica) -> String {
+    (0..<4).map { seconds(replica.settings.viewChangeTimeout.doubled($0)) }.joined(separator: ", ")
       + " and so on"
   }
 }

@@ -25,13 +25,13 @@ package struct ViewChangeFormatter: Sendable {
   }
 
   package init(
-    _ story: ViewChangeRecord, in world: World, hasBegun: Bool, _ formatter: EventFormatter,
+    _ record: ViewChangeRecord, in world: World, hasBegun: Bool, _ formatter: EventFormatter,
     _ marks: Symbols
   ) {
-    (self.formatter, self.world, self.viewChangeRecord) = (formatter, world, story)
+    (self.formatter, self.world, self.viewChangeRecord) = (formatter, world, record)
     (self.hasBegun, self.marks) = (hasBegun, marks)
     pendingTimers = world.pendingTimers
-    settings = world.settings(of: story.view)
+    settings = world.settings(of: record.view)
   }
 
   package var view: View { viewChangeRecord.view }
@@ -40,7 +40,9 @@ package struct ViewChangeFormatter: Sendable {
   package var primary: ReplicaID { settings.primary(of: view) }
   /// Returns the number of votes that a protocol step requires, both in the paper and with the
   /// currently enabled rules.
-  package func need(_ step: VoteRequirement.Step) -> VoteRequirement { settings.need(step) }
+  package func need(_ step: VoteRequirement.Step) -> VoteRequirement {
+    settings.voteRequirement(for: step)
+  }
   package func isOff(_ rule: Rule) -> Bool { world.rulesOff.contains(rule) }
   /// The view's name for use in a sentence, such as `view 1`.
   package var name: String { "view \(view.name)" }
@@ -53,66 +55,68 @@ package struct ViewChangeFormatter: Sendable {
   package func list(_ replicas: [ReplicaID]) -> String { EventFormatter.list(replicas) }
 
   /// The calculation that selects this view's primary, such as `1 mod 4`.
-  package var order: String {
+  package var primaryFormula: String {
     if view.epoch > 0 {
       // After a reconfiguration, the primary is chosen by position in a list that starts with the
       // continuing members, not by replica number.
-      return "position \(view.place % members.count + 1) in "
+      return "position \(view.numberInEpoch % members.count + 1) in "
         + names(settings.members.leaders)
     }
     return settings.primaries == .inTurn
-      ? "\(view.place) mod \(settings.members.cluster.replicaCount)" : "permuted order"
+      ? "\(view.numberInEpoch) mod \(settings.members.cluster.replicaCount)" : "permuted order"
   }
 
   /// Summarises the progress of the view change in a sentence or two.
   ///
   /// If `withPrimary` is false, the new primary's VIEW-CHANGE count is omitted.
-  func states(byName: Bool = true, withPrimary: Bool = true) -> String {
+  func progressSummary(byName: Bool = true, withPrimary: Bool = true) -> String {
     guard hasBegun else {
-      return "No view change yet. \(reasonToAsk)"
+      return "No view change yet. \(triggerExplanation)"
     }
     let ids = members
-    let asked = ids.filter { viewChangeRecord.asked[$0.index] != nil }
-    let entered = ids.filter { viewChangeRecord.entered[$0.index] != nil }
+    let requesters = ids.filter { viewChangeRecord.initiations[$0.index] != nil }
+    let entered = ids.filter { viewChangeRecord.viewEntries[$0.index] != nil }
     if let newView = viewChangeRecord.newViews.first {
       return newViewState(newView, entered, byName)
     }
-    let gone = ids.filter { viewChangeRecord.movedOn[$0.index] != nil }
-    if let next = gone.compactMap({ viewChangeRecord.movedOn[$0.index]?.view }).min(),
-      gone.count >= settings.needs.weak
+    let movedOn = ids.filter { viewChangeRecord.departures[$0.index] != nil }
+    if let next = movedOn.compactMap({ viewChangeRecord.departures[$0.index]?.view }).min(),
+      movedOn.count >= settings.needs.weakQuorum
     {
       return
-        "View \(view.name) never started, because \(primary) sent no NEW-VIEW. \(replicaNames(gone, byName, list)) "
-        + "\(gone.count == 1 ? "has" : "have") moved on, first to view \(next.name)."
+        "View \(view.name) never started, because \(primary) sent no NEW-VIEW. \(replicaNames(movedOn, byName, list)) "
+        + "\(movedOn.count == 1 ? "has" : "have") moved on, first to view \(next.name)."
     }
-    guard !asked.isEmpty else {
+    guard !requesters.isEmpty else {
       return "A message names this view, but no replica following the protocol has requested it."
     }
     let join = need(.join)
-    let held: Int =
+    let countAtPrimary: Int =
       settings.usesMACs
-      ? viewChangeRecord.heldByPrimary(in: world).count : viewChangeRecord.gathered(in: world).count
-    let told =
-      "\(replicaNames(asked, byName, list)) \(asked.count == 1 ? "has" : "have") requested \(name)"
-    if asked.count < join.now {
+      ? viewChangeRecord.heldByPrimary(in: world).count
+      : viewChangeRecord.provisionalViewChanges(in: world).count
+    let requestedText =
+      "\(replicaNames(requesters, byName, list)) \(requesters.count == 1 ? "has" : "have") requested \(name)"
+    if requesters.count < join.effectiveCount {
       return isOff(.join)
-        ? "\(told). No other replica will join, because rule join is disabled."
-        : "\(told). Others join only when they have \(join) VIEW-CHANGEs."
+        ? "\(requestedText). No other replica will join, because rule join is disabled."
+        : "\(requestedText). Others join only when they have \(join) VIEW-CHANGEs."
     }
-    if !withPrimary { return "\(told)." }
+    if !withPrimary { return "\(requestedText)." }
     if case .obstructed(let obstacle) = viewChangeRecord.progress(of: primary, in: world) {
-      return "\(told). \(primary) \(state(obstacle))."
+      return "\(requestedText). \(primary) \(describe(obstacle))."
     }
     let newView = need(.newView)
-    if held >= newView.now {
+    if countAtPrimary >= newView.effectiveCount {
       return
-        "\(told). \(primary) has \(held) of \(newView.now) VIEW-CHANGEs but has sent no NEW-VIEW."
+        "\(requestedText). \(primary) has \(countAtPrimary) of \(newView.effectiveCount) VIEW-CHANGEs but has sent no NEW-VIEW."
     }
     // Running replicas in an earlier view may still join.
-    let others = world.pbftReplicas.contains { !world.isCrashed($0.id) && $0.view < view }
+    let canOthersJoin = world.pbftReplicas.contains { !world.isCrashed($0.id) && $0.view < view }
     let effect =
-      others && !isOff(.join) ? ", enough for others to join (\(join))" : ""
-    return "\(told)\(effect). \(primary) has \(held) of the \(newView.now) VIEW-CHANGEs it needs."
+      canOthersJoin && !isOff(.join) ? ", enough for others to join (\(join))" : ""
+    return
+      "\(requestedText)\(effect). \(primary) has \(countAtPrimary) of the \(newView.effectiveCount) VIEW-CHANGEs it needs."
   }
 
   /// Lists the replicas by name; if `byName` is false, four or more are only counted.
@@ -125,42 +129,50 @@ package struct ViewChangeFormatter: Sendable {
   private func newViewState(
     _ newView: TrackedMessage<NewView>, _ entered: [ReplicaID], _ byName: Bool
   ) -> String {
-    let sent = viewChangeRecord.newViews.count { !$0.isKeptBack }
-    guard sent > 0 else { return "\(primary) has built a NEW-VIEW but withholds it." }
-    let versions: String = sent > 1 ? "\(sent) different NEW-VIEWs" : "NEW-VIEW"
+    let sentCount = viewChangeRecord.newViews.count { !$0.isWithheld }
+    guard sentCount > 0 else { return "\(primary) has built a NEW-VIEW but withholds it." }
+    let versions: String = sentCount > 1 ? "\(sentCount) different NEW-VIEWs" : "NEW-VIEW"
     let inView: String = entered.isEmpty ? "No replica" : replicaNames(entered, byName, list)
     var parts: [String] = ["\(versions) sent" + (byName ? " at \(newView.time.rounded) s" : "")]
-    let others = members.filter { !entered.contains($0) }
-    func those(_ fits: (DeliveryStatus.Category) -> Bool) -> [ReplicaID] {
-      others.filter { id in
+    let notEntered = members.filter { !entered.contains($0) }
+    func replicas(withDelivery fits: (DeliveryStatus.Category) -> Bool) -> [ReplicaID] {
+      notEntered.filter { id in
         !world.isCrashed(id)
-          && viewChangeRecord.newViews.contains { fits($0.arrival(at: id).fate.mark) }
+          && viewChangeRecord.newViews.contains { fits($0.arrival(at: id).status.category) }
       }
     }
-    let coming = those { $0 == .onItsWay }
-    let refusing = those { $0 == .refused }
-    let late = those { $0 == .late }.filter { !refusing.contains($0) && !coming.contains($0) }
-    let holding: [ReplicaID] = others.filter {
-      if case .verifies = viewChangeRecord.progress(of: $0, in: world) { true } else { false }
+    let awaitingDelivery = replicas { $0 == .inFlight }
+    let refusing = replicas { $0 == .rejected }
+    let late = replicas { $0 == .late }.filter {
+      !refusing.contains($0) && !awaitingDelivery.contains($0)
     }
-    let missing = others.filter {
-      !(coming + refusing + late + holding).contains($0) && !world.isCrashed($0)
+    let verifying: [ReplicaID] = notEntered.filter {
+      if case .verifyingViewChanges = viewChangeRecord.progress(of: $0, in: world) {
+        true
+      } else {
+        false
+      }
     }
-    if !holding.isEmpty {
-      parts.append("not yet verified by \(replicaNames(holding, byName, names))")
+    let missing = notEntered.filter {
+      !(awaitingDelivery + refusing + late + verifying).contains($0) && !world.isCrashed($0)
     }
-    if !coming.isEmpty { parts.append("in flight to \(replicaNames(coming, byName, names))") }
+    if !verifying.isEmpty {
+      parts.append("not yet verified by \(replicaNames(verifying, byName, names))")
+    }
+    if !awaitingDelivery.isEmpty {
+      parts.append("in flight to \(replicaNames(awaitingDelivery, byName, names))")
+    }
     if !refusing.isEmpty { parts.append("rejected by \(replicaNames(refusing, byName, names))") }
     if !late.isEmpty { parts.append("too late for \(replicaNames(late, byName, names))") }
     if !missing.isEmpty { parts.append("not received by \(replicaNames(missing, byName, names))") }
     return parts.joined(separator: ", ") + ". \(inView) entered \(name)."
   }
 
-  private var reasonToAsk: String {
+  private var triggerExplanation: String {
     let wait = seconds(settings.viewChangeTimeout)
-    let others = world.timeoutOverrides.map { ", or \($0.text) at \($0.replica)" }.joined()
+    let overrides = world.timeoutOverrides.map { ", or \($0.text) at \($0.replica)" }.joined()
     return
-      "A backup starts one when a request has waited for the timeout T = \(wait)\(others) (section 4.4)."
+      "A backup starts one when a request has waited for the timeout T = \(wait)\(overrides) (section 4.4)."
   }
 
   /// Formats a duration, as in `2 s` or `2.50 s`.

@@ -6,7 +6,7 @@ package import Simulation
 /// primary.
 package struct ViewLabels: Hashable, Sendable {
   /// The current view, as in `view 0`, or `view 0 ► 1` while a requested view has not started.
-  package let change: String
+  package let viewLabel: String
   /// The primary, as in `primary R0` or `primary R0 crashed`; `next primary R1` if it has not
   /// entered its view yet.
   package let leader: String
@@ -22,51 +22,57 @@ extension World {
   /// A requested view may have no active replica yet: a replica leaves its view when it sends
   /// VIEW-CHANGE, and enters the next only with the NEW-VIEW (§4.4).
   package func viewLabels(arrow: String, namesProtocol: Bool = true) -> ViewLabels {
-    guard let known = `protocol` else { return leaderWords }
-    let (asked, entered) = highestViews
-    let primary = settings.primary(of: asked)
+    guard let builtInProtocol = `protocol` else { return customProtocolLabels }
+    let (requested, entered) = highestViews
+    let primary = settings.primary(of: requested)
     // Multi-Paxos has no shared views, so its labels show the highest ballot that any replica has
     // promised.
-    let view = known.terms.view
-    let whose: String = namesProtocol ? known.terms.qualifier.map { "\($0) " } ?? "" : ""
-    if entered == asked {
-      let leader = leader(primary, of: asked)
+    let view = builtInProtocol.terms.view
+    let protocolPrefix: String =
+      namesProtocol ? builtInProtocol.terms.qualifier.map { "\($0) " } ?? "" : ""
+    if entered == requested {
+      let leader = leader(primary, of: requested)
       return ViewLabels(
-        change: "\(whose)\(view) \(asked.name)", leader: leader, short: "v\(asked.name) \(primary)",
-        spoken: "\(whose)\(view) \(asked.name), \(leader)")
+        viewLabel: "\(protocolPrefix)\(view) \(requested.name)", leader: leader,
+        short: "v\(requested.name) \(primary)",
+        spoken: "\(protocolPrefix)\(view) \(requested.name), \(leader)")
     }
     guard let entered else {
       return ViewLabels(
-        change: "\(whose)to \(view) \(asked.name)", leader: "next \(title(primary))",
-        short: "\(arrow)v\(asked.name) \(primary)",
-        spoken: "\(whose)changing to \(view) \(asked.name), next \(title(primary))")
+        viewLabel: "\(protocolPrefix)to \(view) \(requested.name)",
+        leader: "next \(title(primary))",
+        short: "\(arrow)v\(requested.name) \(primary)",
+        spoken: "\(protocolPrefix)changing to \(view) \(requested.name), next \(title(primary))")
     }
-    let present = settings.primary(of: entered)
-    let isLed = leads(present, entered)
+    let currentPrimary = settings.primary(of: entered)
+    let hasActivePrimary = leads(currentPrimary, entered)
     return ViewLabels(
-      change: "\(whose)\(view) \(entered.name) \(arrow) \(asked.name)",
-      leader: isLed ? title(present) : "next \(title(primary))",
-      short: "v\(entered.name)\(arrow)\(asked.name) \(isLed ? present : primary)",
-      spoken: "\(whose)\(view) \(entered.name), \(leader(present, of: entered)); "
-        + "a change to \(view) \(asked.name) has started, next \(title(primary))")
+      viewLabel: "\(protocolPrefix)\(view) \(entered.name) \(arrow) \(requested.name)",
+      leader: hasActivePrimary ? title(currentPrimary) : "next \(title(primary))",
+      short:
+        "v\(entered.name)\(arrow)\(requested.name) \(hasActivePrimary ? currentPrimary : primary)",
+      spoken: "\(protocolPrefix)\(view) \(entered.name), \(leader(currentPrimary, of: entered)); "
+        + "a change to \(view) \(requested.name) has started, next \(title(primary))")
   }
 
   /// The labels for a custom protocol, which may have no views: the protocol's name and its current
   /// leaders.
-  private var leaderWords: ViewLabels {
+  private var customProtocolLabels: ViewLabels {
     let leaders = runningLeaders
     let words =
       leaders.isEmpty
       ? "no leader" : (leaders.count == 1 ? "leader " : "leaders ") + EventFormatter.list(leaders)
     return ViewLabels(
-      change: protocolName, leader: words, short: words, spoken: "\(protocolName), \(words)")
+      viewLabel: protocolName, leader: words, short: words, spoken: "\(protocolName), \(words)")
   }
 
   private func title(_ primary: ReplicaID) -> String { "\(formatter.terms.primary) \(primary)" }
 
   private func leader(_ primary: ReplicaID, of view: View) -> String {
     if isCrashed(primary) { return "\(title(primary)) crashed" }
-    if let own = viewStatus(of: primary)?.view, own > view { return "former \(title(primary))" }
+    if let primaryView = viewStatus(of: primary)?.view, primaryView > view {
+      return "former \(title(primary))"
+    }
     return leads(primary, view) ? title(primary) : "next \(title(primary))"
   }
 }

@@ -10,7 +10,7 @@ extension String {
   package var escapedForCSV: String {
     var field: String.UnicodeScalarView = String.UnicodeScalarView()
     var (mayStartCell, needsQuotes): (Bool, Bool) = (true, false)
-    for scalar in visible.unicodeScalars {
+    for scalar in escapingControls.unicodeScalars {
       let isLeadingBlank: Bool = field.isEmpty && scalar.properties.isWhitespace
       if isLeadingBlank || (mayStartCell && Self.formulaSigns.contains(scalar)) {
         field.append("'")

@@ -12,7 +12,7 @@ extension String {
         output += "\\n"
         continue
       }
-      for part in String(scalar).visible.unicodeScalars {
+      for part in String(scalar).escapingControls.unicodeScalars {
         if "~=#{}:\\".unicodeScalars.contains(part) { output += "\\" }
         output.unicodeScalars.append(part)
       }

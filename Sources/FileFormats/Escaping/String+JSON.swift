@@ -9,7 +9,7 @@ extension String {
     defer { output += "\"" }
     // Most strings need no escapes, and can be appended whole.
     guard
-      unicodeScalars.contains(where: { $0 < " " || $0 == "\"" || $0 == "\\" || $0.disturbsLine })
+      unicodeScalars.contains(where: { $0 < " " || $0 == "\"" || $0 == "\\" || $0.isLayoutControl })
     else { return output += self }
     for scalar in unicodeScalars {
       switch scalar {
@@ -18,7 +18,7 @@ extension String {
       case "\n": output += "\\n"
       case "\t": output += "\\t"
       case "\r": output += "\\r"
-      case _ where scalar.disturbsLine:
+      case _ where scalar.isLayoutControl:
         output += "\\u" + String(scalar.value, radix: 16).leftPadded(4, with: "0")
       default: output.unicodeScalars.append(scalar)
       }

@@ -14,7 +14,7 @@ extension String {
       // Indentation would start a code block.
       case " " where index == startIndex, "\t" where index == startIndex:
         output += "&#\(scalar.value);"
-      case _ where scalar.disturbsLine: output += "\\" + String(scalar).visible
+      case _ where scalar.isLayoutControl: output += "\\" + String(scalar).escapingControls
       default:
         if index == marker || "\\`*_[]<>#|&~$".unicodeScalars.contains(scalar) { output += "\\" }
         output.unicodeScalars.append(scalar)

@@ -26,7 +26,7 @@ extension String {
   ) -> String {
     var output: String = ""
     var previous: Unicode.Scalar?
-    for scalar in visible.unicodeScalars {
+    for scalar in escapingControls.unicodeScalars {
       let isWordPart: Bool = scalar.properties.isAlphabetic || ("0"..."9").contains(scalar)
       let isPlain: Bool =
         isWordPart

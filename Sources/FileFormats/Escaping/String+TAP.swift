@@ -7,7 +7,7 @@ extension String {
   /// failure into a pass.
   package var escapedForTAP: String {
     var output: String = ""
-    for scalar in visible.unicodeScalars {
+    for scalar in escapingControls.unicodeScalars {
       if scalar == "\\" || scalar == "#" { output += "\\" }
       output.unicodeScalars.append(scalar)
     }

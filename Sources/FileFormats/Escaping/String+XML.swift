@@ -17,7 +17,7 @@ extension String {
       case "\t": output += "&#9;"
       case "\n": output += "&#10;"
       case "\u{fffe}", "\u{ffff}": output += "\u{fffd}"
-      case _ where scalar.disturbsLine: output += String(scalar).visible
+      case _ where scalar.isLayoutControl: output += String(scalar).escapingControls
       default: output.unicodeScalars.append(scalar)
       }
     }

@@ -27,8 +27,8 @@ package enum JSON: Sendable, Equatable {
     self = try reader.document()
   }
 
-  package static func == (one: JSON, other: JSON) -> Bool {
-    one.canonicalText.utf8.elementsEqual(other.canonicalText.utf8)
+  package static func == (lhs: JSON, rhs: JSON) -> Bool {
+    lhs.canonicalText.utf8.elementsEqual(rhs.canonicalText.utf8)
   }
 
   /// The value on one line, with its keys in their original order.

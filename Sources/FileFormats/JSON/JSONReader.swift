@@ -53,12 +53,12 @@ struct JSONReader {
     var members: [(String, JSON)] = []
     // Keyed by bytes, because Swift's strings are equal if they are canonically equivalent.
     var indices: [[UInt8]: Int] = [:]
-    if takeToken("}") { return .object(members) }
+    if consumeToken("}") { return .object(members) }
     repeat {
       skipWhiteSpace()
       guard next == "\"" else { throw failure("expected a key in double quotes") }
       let name: String = try string()
-      guard takeToken(":") else { throw failure("expected a colon") }
+      guard consumeToken(":") else { throw failure("expected a colon") }
       let member: (String, JSON) = (name, try value(depth: depth))
       let key: [UInt8] = Array(name.utf8)
       if let index: Int = indices[key] {
@@ -70,17 +70,17 @@ struct JSONReader {
       guard members.count <= Self.keyLimit else {
         throw failure("the number of keys in an object exceeds the limit of \(Self.keyLimit)")
       }
-    } while takeToken(",")
-    guard takeToken("}") else { throw failure("expected a comma or }") }
+    } while consumeToken(",")
+    guard consumeToken("}") else { throw failure("expected a comma or }") }
     return .object(members)
   }
 
   private mutating func array(depth: Int) throws(JSONError) -> JSON {
     offset += 1
     var values: [JSON] = []
-    if takeToken("]") { return .array(values) }
-    repeat { values.append(try value(depth: depth)) } while takeToken(",")
-    guard takeToken("]") else { throw failure("expected a comma or ]") }
+    if consumeToken("]") { return .array(values) }
+    repeat { values.append(try value(depth: depth)) } while consumeToken(",")
+    guard consumeToken("]") else { throw failure("expected a comma or ]") }
     return .array(values)
   }
 
@@ -91,16 +91,17 @@ struct JSONReader {
   }
 
   private mutating func number() throws(JSONError) -> JSONNumber {
-    let isNegative: Bool = take("-")
-    let whole: ArraySlice<UInt8> = take("0") ? [] : try digits()
-    let fraction: ArraySlice<UInt8> = take(".") ? try digits() : []
-    let power: Int = take("e") || take("E") ? try exponent() : 0
+    let isNegative: Bool = consumeIfNext("-")
+    let integerPart: ArraySlice<UInt8> = consumeIfNext("0") ? [] : try digits()
+    let fraction: ArraySlice<UInt8> = consumeIfNext(".") ? try digits() : []
+    let power: Int = consumeIfNext("e") || consumeIfNext("E") ? try exponent() : 0
     return JSONNumber(
-      isNegative: isNegative, digits: Array(whole) + fraction, exponent: power - fraction.count)
+      isNegative: isNegative, digits: Array(integerPart) + fraction,
+      exponent: power - fraction.count)
   }
 
   private mutating func exponent() throws(JSONError) -> Int {
-    let isNegative: Bool = !take("+") && take("-")
+    let isNegative: Bool = !consumeIfNext("+") && consumeIfNext("-")
     let start: Int = offset
     let significant: ArraySlice<UInt8> = try digits().drop { $0 == UInt8(ascii: "0") }
     guard significant.count <= Self.exponentDigitLimit else {
@@ -121,9 +122,9 @@ struct JSONReader {
     let start: Int = offset
     offset += 1
     var content: [UInt8] = []
-    while !take("\"") {
+    while !consumeIfNext("\"") {
       guard offset < bytes.count else { throw failure("expected a closing quote") }
-      if take("\\") {
+      if consumeIfNext("\\") {
         content += String(try escape()).utf8
       } else {
         content.append(bytes[offset])
@@ -138,7 +139,7 @@ struct JSONReader {
 
   /// Reads what follows a backslash.
   private mutating func escape() throws(JSONError) -> Unicode.Scalar {
-    if take("u") { return try unicodeEscape() }
+    if consumeIfNext("u") { return try unicodeEscape() }
     let scalar: Unicode.Scalar =
       switch next {
       case "\"": "\""
@@ -159,7 +160,7 @@ struct JSONReader {
   private mutating func unicodeEscape() throws(JSONError) -> Unicode.Scalar {
     let start: Int = offset - 2
     var code: Int = try codeUnit()
-    if (0xd800..<0xdc00).contains(code), take("\\"), take("u") {
+    if (0xd800..<0xdc00).contains(code), consumeIfNext("\\"), consumeIfNext("u") {
       let low: Int = try codeUnit()
       if (0xdc00..<0xe000).contains(low) { code = 0x10000 + (code - 0xd800) * 0x400 + low - 0xdc00 }
     }
@@ -186,19 +187,19 @@ struct JSONReader {
 
   private var isAtDigit: Bool { next.map { $0 >= "0" && $0 <= "9" } ?? false }
 
-  private mutating func take(_ scalar: Unicode.Scalar) -> Bool {
+  private mutating func consumeIfNext(_ scalar: Unicode.Scalar) -> Bool {
     guard next == scalar else { return false }
     offset += 1
     return true
   }
 
-  private mutating func takeToken(_ scalar: Unicode.Scalar) -> Bool {
+  private mutating func consumeToken(_ scalar: Unicode.Scalar) -> Bool {
     skipWhiteSpace()
-    return take(scalar)
+    return consumeIfNext(scalar)
   }
 
   private mutating func skipWhiteSpace() {
-    while take(" ") || take("\t") || take("\n") || take("\r") {}
+    while consumeIfNext(" ") || consumeIfNext("\t") || consumeIfNext("\n") || consumeIfNext("\r") {}
   }
 
   private func failure(_ problem: String) -> JSONError {

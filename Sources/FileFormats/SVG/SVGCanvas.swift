@@ -25,34 +25,39 @@ struct SVGCanvas {
   /// Returns the foreground and background colours of text attributes, swapped for reverse video.
   ///
   /// The terminal's default colours become black on white.
-  private static func colours(_ ink: TextAttributes) -> (foreground: String, background: String) {
+  private static func colours(_ attributes: TextAttributes) -> (
+    foreground: String, background: String
+  ) {
     func hexadecimal(_ colour: Colour, _ standard: RGB) -> String {
       switch colour {
       case .standard: standard.hexadecimal
       case .index(let index): RGB(paletteIndex: index).hexadecimal
       }
     }
-    let foreground = hexadecimal(ink.foreground, RGB(0, 0, 0))
-    let background = hexadecimal(ink.background, RGB(255, 255, 255))
-    return ink.emphasis.contains(.reverse) ? (background, foreground) : (foreground, background)
+    let foreground = hexadecimal(attributes.foreground, RGB(0, 0, 0))
+    let background = hexadecimal(attributes.background, RGB(255, 255, 255))
+    return attributes.emphasis.contains(.reverse)
+      ? (background, foreground) : (foreground, background)
   }
 
   private mutating func paint() {
-    var looks: [Style: (ink: TextAttributes, foreground: String, background: String)] = [:]
-    for cell in buffer.cells where looks[cell.style] == nil {
-      let ink = theme.attributes(for: cell.style, depth: .indexed256)
-      let colours = Self.colours(ink)
-      looks[cell.style] = (ink, colours.foreground, colours.background)
+    var appearances: [Style: (attributes: TextAttributes, foreground: String, background: String)] =
+      [:]
+    for cell in buffer.cells where appearances[cell.style] == nil {
+      let attributes = theme.attributes(for: cell.style, depth: .indexed256)
+      let colours = Self.colours(attributes)
+      appearances[cell.style] = (attributes, colours.foreground, colours.background)
     }
-    let paper = pageColour
-    paintBackgrounds { looks[$0]?.background ?? paper }
+    let defaultBackground = pageColour
+    paintBackgrounds { appearances[$0]?.background ?? defaultBackground }
     for y in 0..<buffer.size.rows {
       for x in 0..<buffer.size.columns {
         let cell = buffer[x, y]
-        guard let look = looks[cell.style] else { continue }
-        let isUnderlined = look.ink.emphasis.contains(.underline)
+        guard let appearance = appearances[cell.style] else { continue }
+        let isUnderlined = appearance.attributes.emphasis.contains(.underline)
         guard !(cell.isBlank || cell.isRightHalf) || isUnderlined else { continue }
-        let layer = layer(look.foreground, isBold: look.ink.emphasis.contains(.bold))
+        let layer = layer(
+          appearance.foreground, isBold: appearance.attributes.emphasis.contains(.bold))
         if isUnderlined { layers[layer].underline(x, y) }
         layers[layer].draw(cell, cell.isLeftHalf ? buffer[x + 1, y] : nil, x, y)
       }
@@ -60,8 +65,9 @@ struct SVGCanvas {
   }
 
   private mutating func layer(_ colour: String, isBold: Bool) -> Int {
-    if let known = layers.firstIndex(where: { $0.colour == colour && $0.isBold == isBold }) {
-      return known
+    if let existingIndex = layers.firstIndex(where: { $0.colour == colour && $0.isBold == isBold })
+    {
+      return existingIndex
     }
     layers.append(SVGLayer(colour: colour, isBold: isBold))
     return layers.count - 1
@@ -71,7 +77,7 @@ struct SVGCanvas {
   ///
   /// Identical runs in adjacent rows are merged, so that no seam shows between them.
   private mutating func paintBackgrounds(_ colour: (Style) -> String) {
-    var open: [Run] = []
+    var previousRowRuns: [Run] = []
     var rectangles: [Run] = []
     for y in 0...buffer.size.rows {
       var runs: [Run] = []
@@ -84,14 +90,14 @@ struct SVGCanvas {
           runs.append(Run(colour: colour, first: x, end: x + 1, top: y, bottom: y + 1))
         }
       }
-      for run in open {
-        if let same = runs.firstIndex(where: { $0.isBelow(run) }) {
-          runs[same].top = run.top
+      for run in previousRowRuns {
+        if let matchIndex = runs.firstIndex(where: { $0.isBelow(run) }) {
+          runs[matchIndex].top = run.top
         } else {
           rectangles.append(run)
         }
       }
-      open = runs
+      previousRowRuns = runs
     }
     rectangles.sort { ($0.top, $0.first) < ($1.top, $1.first) }
     if rectangles.isEmpty { return }

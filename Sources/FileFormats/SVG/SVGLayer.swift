@@ -50,7 +50,7 @@ struct SVGLayer {
   }
 
   /// Draws a cell; the right half of a wide character is drawn together with the left half.
-  mutating func draw(_ cell: Cell, _ right: Cell?, _ x: Int, _ y: Int) {
+  mutating func draw(_ cell: Cell, _ rightHalf: Cell?, _ x: Int, _ y: Int) {
     let (left, top) = (x * CellMetrics.width, y * CellMetrics.height)
     if cell.isBlank || cell.isRightHalf { return }
     if !cell.hasMarks, let piece = BoxDrawingGlyph(cell.glyph) {
@@ -58,24 +58,24 @@ struct SVGLayer {
     } else if !cell.hasMarks, let shape = GlyphShapes.path(of: cell.glyph, left, top) {
       shapes += shape
     } else {
-      write(cell, right, x, y)
+      write(cell, rightHalf, x, y)
     }
   }
 
-  private mutating func write(_ cell: Cell, _ right: Cell?, _ x: Int, _ y: Int) {
+  private mutating func write(_ cell: Cell, _ rightHalf: Cell?, _ x: Int, _ y: Int) {
     let kind: Word.Kind =
-      right != nil ? .wide : cell.glyph.isRightToLeft ? .rightToLeft : .narrow
+      rightHalf != nil ? .wide : cell.glyph.isRightToLeft ? .rightToLeft : .narrow
     let last = words.last
     if last?.kind != kind || last?.y != y || last.map({ $0.x + $0.columns }) != x {
       words.append(Word(kind: kind, x: x, y: y))
     }
     cell.write(to: &words[words.count - 1].text.unicodeScalars)
-    right?.write(to: &words[words.count - 1].text.unicodeScalars)
-    words[words.count - 1].columns += right == nil ? 1 : 2
+    rightHalf?.write(to: &words[words.count - 1].text.unicodeScalars)
+    words[words.count - 1].columns += rightHalf == nil ? 1 : 2
   }
 
   private mutating func draw(_ piece: BoxDrawingGlyph, _ left: Int, _ top: Int) {
-    let (middle, centre) = (left + CellMetrics.width / 2, top + CellMetrics.height / 2)
+    let (centreX, centreY) = (left + CellMetrics.width / 2, top + CellMetrics.height / 2)
     func add(_ isHorizontal: Bool, _ line: Int, _ start: Int, _ end: Int) {
       strokes.append(
         Stroke(
@@ -84,7 +84,7 @@ struct SVGLayer {
     let arms = piece.arms
     if piece.isDashed {
       let isHorizontal = arms.contains(.left)
-      let (line, start) = isHorizontal ? (centre, left) : (middle, top)
+      let (line, start) = isHorizontal ? (centreY, left) : (centreX, top)
       let length = isHorizontal ? CellMetrics.width : CellMetrics.height
       for dash in stride(from: start, to: start + length, by: 9) {
         add(isHorizontal, line, dash + 2, dash + 7)
@@ -93,13 +93,13 @@ struct SVGLayer {
     }
     if !arms.isDisjoint(with: [.left, .right]) {
       add(
-        true, centre, arms.contains(.left) ? left : middle,
-        arms.contains(.right) ? left + CellMetrics.width : middle)
+        true, centreY, arms.contains(.left) ? left : centreX,
+        arms.contains(.right) ? left + CellMetrics.width : centreX)
     }
     if !arms.isDisjoint(with: [.up, .down]) {
       add(
-        false, middle, arms.contains(.up) ? top : centre,
-        arms.contains(.down) ? top + CellMetrics.height : centre)
+        false, centreX, arms.contains(.up) ? top : centreY,
+        arms.contains(.down) ? top + CellMetrics.height : centreY)
     }
   }
 
@@ -143,8 +143,8 @@ struct SVGLayer {
   /// The strokes with touching segments merged, because a joint would show as a seam in an enlarged
   /// image.
   private var joinedStrokes: [Stroke] {
-    let sorted = strokes.sorted { one, other in
-      one.key == other.key ? one.start < other.start : one.key < other.key
+    let sorted = strokes.sorted { lhs, rhs in
+      lhs.key == rhs.key ? lhs.start < rhs.start : lhs.key < rhs.key
     }
     return sorted.reduce(into: []) { joined, stroke in
       if let last = joined.last, last.key == stroke.key, stroke.start <= last.end {

@@ -20,11 +20,11 @@ extension JSON {
 extension Message {
   /// The message's trace fields, including its actual signer and every entry of its certificates.
   var fields: [(String, JSON)] {
-    let first: [(String, JSON)] = [
+    let commonFields: [(String, JSON)] = [
       ("type", .string(kind.rawValue)), ("author", .name(author)),
       ("signedBy", signedBy.map { .name($0) } ?? .null),
     ]
-    return first + macFields() + ownFields
+    return commonFields + macFields() + typeSpecificFields
   }
 
   /// v, n and d of a PRE-PREPARE, PREPARE or COMMIT, and n and d of a CHECKPOINT.
@@ -34,11 +34,11 @@ extension Message {
   }
 
   /// A PRE-PREPARE, PREPARE or CHECKPOINT in the short form used inside another message.
-  fileprivate var quoted: JSON {
+  fileprivate var embeddedJSON: JSON {
     .object(voteFields + [("author", .name(author)), ("signedBy", .signer(signature))])
   }
 
-  private var ownFields: [(String, JSON)] {
+  private var typeSpecificFields: [(String, JSON)] {
     switch self {
     case .request(let request): return request.fields
     case .prePrepare(_, let batch): return voteFields + (batch?.fields ?? [("requests", .null)])
@@ -52,8 +52,8 @@ extension Message {
     case .newView(let newView):
       return [
         ("view", .view(newView.view)),
-        ("V", .array(newView.viewChanges.map { .object($0.memberFields) })),
-        ("O", .array(newView.prePrepares.map { Message.prePrepare($0, nil).quoted })),
+        ("V", .array(newView.viewChanges.map { .object($0.fieldsInNewView) })),
+        ("O", .array(newView.prePrepares.map { Message.prePrepare($0, nil).embeddedJSON })),
       ]
     case .status(let status): return status.fields
     case .fetch(let fetch): return fetch.item.fields
@@ -113,7 +113,7 @@ extension EpochProof {
   fileprivate var fields: [(String, JSON)] {
     members.fields + [
       ("serviceDigest", .digest(service)),
-      ("checkpoints", .array(checkpoints.map { Message.checkpoint($0).quoted })),
+      ("checkpoints", .array(checkpoints.map { Message.checkpoint($0).embeddedJSON })),
     ]
   }
 }
@@ -128,14 +128,14 @@ extension ViewChange {
     return [
       ("view", .view(view)), ("stable", .number(stable.sequence.number)),
       ("stableDigest", .digest(stable.digest)),
-      ("C", .array(stable.checkpoints.map { Message.checkpoint($0).quoted })),
+      ("C", .array(stable.checkpoints.map { Message.checkpoint($0).embeddedJSON })),
       ("P", .array(prepared.map { .object($0.fields) })),
     ]
   }
 
   /// The trace fields of a VIEW-CHANGE inside a NEW-VIEW's set V, which include its author and
   /// signer.
-  fileprivate var memberFields: [(String, JSON)] {
+  fileprivate var fieldsInNewView: [(String, JSON)] {
     [("author", .name(replica)), ("signedBy", .signer(signature))]
       + Message.viewChange(self).macFields() + fields
   }
@@ -144,8 +144,8 @@ extension ViewChange {
 extension PreparedProof {
   fileprivate var fields: [(String, JSON)] {
     [
-      ("prePrepare", Message.prePrepare(prePrepare, nil).quoted),
-      ("prepares", .array(prepares.map { Message.prepare($0).quoted })),
+      ("prePrepare", Message.prePrepare(prePrepare, nil).embeddedJSON),
+      ("prepares", .array(prepares.map { Message.prepare($0).embeddedJSON })),
     ]
   }
 }
@@ -158,15 +158,15 @@ extension Status {
     return [
       ("view", .view(view)), ("active", .bool(isActive)),
       ("h", .number(lowWatermark.number)), ("lastExecuted", .number(lastExecuted.number)),
-      ("periods", .number(periods)),
+      ("periods", .number(periodsWithoutProgress)),
       (
         "lacks",
         .array(
-          lacks.map { lack in
+          missing.map { slot in
             .object([
-              ("sequence", .number(lack.sequence.number)),
-              ("hasPrePrepare", .bool(lack.hasPrePrepare)),
-              ("prepares", members(lack.prepares)), ("commits", members(lack.commits)),
+              ("sequence", .number(slot.sequence.number)),
+              ("hasPrePrepare", .bool(slot.hasPrePrepare)),
+              ("prepares", members(slot.prepares)), ("commits", members(slot.commits)),
             ])
           })
       ),
@@ -231,16 +231,16 @@ extension Selection {
   ///
   /// If the NEW-VIEW contained a different O, that set is added under the key `believed`.
   var fields: [(String, JSON)] {
-    let believed = believed.map { proposals in
+    let receivedProposals = unverifiedPrePrepares.map { proposals in
       JSON.array(
         proposals.map {
           .object([("sequence", .number($0.sequence.number)), ("digest", .digest($0.digest))])
         })
     }
-    return computed + (believed.map { [("believed", $0)] } ?? [])
+    return computedFields + (receivedProposals.map { [("believed", $0)] } ?? [])
   }
 
-  private var computed: [(String, JSON)] {
+  private var computedFields: [(String, JSON)] {
     [
       ("minS", .number(minS.number)), ("maxS", .number(maxS.number)),
       (

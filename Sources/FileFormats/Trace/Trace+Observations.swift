@@ -9,29 +9,33 @@ extension Trace {
   ) -> (String, [(String, JSON)]) {
     let replica = ("replica", JSON.name(owner))
     switch observation {
-    case .judged(let finding): return ("judged", [("at", .name(owner))] + finding.fields)
-    case .judgedLater(let message, let finding):
-      return ("judged", [("at", .name(owner))] + message.fields + finding.fields)
-    case .held(let finding): return ("rule", [("at", .name(owner))] + finding.fields)
-    case .phase(let phase, let view, let n, let digest, let finding):
-      let place = [replica, ("view", .view(view))]
-      return ("phase", place + state(n, digest) + [("phase", .string(phase.word))] + finding.fields)
+    case .judged(let result): return ("judged", [("at", .name(owner))] + result.fields)
+    case .judgedLater(let message, let result):
+      return ("judged", [("at", .name(owner))] + message.fields + result.fields)
+    case .held(let result): return ("rule", [("at", .name(owner))] + result.fields)
+    case .phase(let phase, let view, let n, let digest, let result):
+      let leadingFields = [replica, ("view", .view(view))]
+      return (
+        "phase",
+        leadingFields + sequenceFields(n, digest) + [("phase", .string(phase.word))] + result.fields
+      )
     case .executed(let n, let index, let request, let result, let skipped):
-      let place = [replica, ("sequence", .number(n.number)), ("index", .number(index))]
+      let leadingFields = [replica, ("sequence", .number(n.number)), ("index", .number(index))]
       let outcome = [("result", JSON.string(result)), ("skipped", .bool(skipped))]
-      return ("execute", place + request.fields + outcome)
-    case .executedBatch(let n, let digest): return ("executed", [replica] + state(n, digest))
+      return ("execute", leadingFields + request.fields + outcome)
+    case .executedBatch(let n, let digest):
+      return ("executed", [replica] + sequenceFields(n, digest))
     case .stable(let proof, let low, let high):
       let watermarks = [("h", JSON.number(low.number)), ("H", .number(high.number))]
-      let place = proof.digest.map { state(proof.sequence, $0) } ?? []
-      return ("stable", [replica] + place + watermarks)
-    case .transferred(let n, let digest): return ("transfer", [replica] + state(n, digest))
-    case .view(let view, let active, let entrance):
+      let checkpointFields = proof.digest.map { sequenceFields(proof.sequence, $0) } ?? []
+      return ("stable", [replica] + checkpointFields + watermarks)
+    case .transferred(let n, let digest): return ("transfer", [replica] + sequenceFields(n, digest))
+    case .view(let view, let active, let viewEntry):
       let fields = [
         replica, ("view", .view(view)),
         ("status", .string(active ? "active" : "changing")),
       ]
-      let selection = entrance.map { [("selection", JSON.object($0.selection.fields))] } ?? []
+      let selection = viewEntry.map { [("selection", JSON.object($0.selection.fields))] } ?? []
       return ("view", fields + selection)
     case .accepted(let timestamp, let result, let replicas):
       return (
@@ -53,7 +57,7 @@ extension Trace {
 
   /// Returns the fields for a sequence number and a digest, which is that of a batch or of the
   /// state after it.
-  private static func state(_ n: SequenceNumber, _ digest: Digest) -> [(String, JSON)] {
+  private static func sequenceFields(_ n: SequenceNumber, _ digest: Digest) -> [(String, JSON)] {
     [("sequence", .number(n.number)), ("digest", .digest(digest))]
   }
 }
@@ -62,7 +66,7 @@ extension StableRecord {
   /// The trace fields of a stable-storage record: its kind, and its view, sequence number, digest
   /// and rule if present.
   var fields: [(String, JSON)] {
-    var fields: [(String, JSON)] = [("record", .string(word))]
+    var fields: [(String, JSON)] = [("record", .string(kindName))]
     if let view { fields.append(("view", .view(view))) }
     if let sequence { fields.append(("sequence", .number(sequence.number))) }
     if let digest { fields.append(("digest", .digest(digest))) }

@@ -11,7 +11,9 @@ extension Message {
     var entries: [(receiver: String, key: Int, isValid: Bool)] = authenticator.receivers.map {
       ($0.description, authenticator.keyNumber(for: $0) ?? 0, isAuthentic(for: $0))
     }
-    if case .reply(let reply) = self { entries = [(reply.client.description, 0, isOfAuthor)] }
+    if case .reply(let reply) = self {
+      entries = [(reply.client.description, 0, isFromClaimedSender)]
+    }
     let invalid: [JSON] = entries.filter { !$0.isValid }.map { .string($0.receiver) }
     return [(names.all, .object(entries.map { ($0.receiver, .number($0.key)) }))]
       + (invalid.isEmpty ? [] : [(names.invalid, .array(invalid))])

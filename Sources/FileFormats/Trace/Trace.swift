@@ -91,42 +91,44 @@ package enum Trace {
   /// The trace line for one event.
   package static func line(_ traceEvent: TraceEvent) -> String {
     let (kind, fields) = content(of: traceEvent.kind)
-    let first: [(String, JSON)] = [
+    let commonFields: [(String, JSON)] = [
       ("step", .number(traceEvent.step)),
       ("t", .number(traceEvent.time.microseconds)),
       ("kind", .string(kind)),
     ]
-    return JSON.object(first + fields).text
+    return JSON.object(commonFields + fields).text
   }
 
   private static func content(of kind: TraceEvent.Kind) -> (String, [(String, JSON)]) {
     switch kind {
     case .command(let command): return ("command", [("line", .string(command.text))])
     case .send(let id, let message, let from, let to, let arrives):
-      return ("send", copy(id, message, from, to) + [("arrives", .time(arrives))])
-    case .receive(let id, let message, let from, let to, let finding):
-      return ("receive", copy(id, message, from, to) + finding.fields)
+      return ("send", envelopeFields(id, message, from, to) + [("arrives", .time(arrives))])
+    case .receive(let id, let message, let from, let to, let result):
+      return ("receive", envelopeFields(id, message, from, to) + result.fields)
     case .drop(let id, let message, let from, let to, let loss):
-      return ("drop", copy(id, message, from, to) + [("why", .string(loss.rawValue))])
+      return ("drop", envelopeFields(id, message, from, to) + [("why", .string(loss.rawValue))])
     case .duplicate(let id, let original, let message, let from, let to, let arrives):
       return (
         "duplicate",
-        copy(id, message, from, to) + [("of", .number(original)), ("arrives", .time(arrives))]
+        envelopeFields(id, message, from, to) + [
+          ("of", .number(original)), ("arrives", .time(arrives)),
+        ]
       )
     case .hold(let id, let message, let from, let to):
-      return ("hold", copy(id, message, from, to))
+      return ("hold", envelopeFields(id, message, from, to))
     case .release(let id, let message, let from, let to, let arrives):
-      return ("release", copy(id, message, from, to) + [("arrives", .time(arrives))])
+      return ("release", envelopeFields(id, message, from, to) + [("arrives", .time(arrives))])
     case .alter(let id, let message, let from, let to, let alteration):
-      return ("alter", copy(id, message, from, to) + [("what", .string(alteration.text))])
+      return ("alter", envelopeFields(id, message, from, to) + [("what", .string(alteration.text))])
     case .ofTwin(let kind):
       let (name, fields) = content(of: kind)
       return (name, fields + [("copy", .number(2))])
     case .observed(let owner, let observation): return content(of: observation, at: owner)
     case .timerSet(let owner, let name, let due):
-      return ("timer", timer(owner, name, "set") + [("for", .time(due))])
-    case .timerFired(let owner, let name): return ("timer", timer(owner, name, "fired"))
-    case .timerStopped(let owner, let name): return ("timer", timer(owner, name, "stopped"))
+      return ("timer", timerFields(owner, name, "set") + [("for", .time(due))])
+    case .timerFired(let owner, let name): return ("timer", timerFields(owner, name, "fired"))
+    case .timerStopped(let owner, let name): return ("timer", timerFields(owner, name, "stopped"))
     case .crash(let replica): return ("crash", [("replica", .name(replica))])
     case .restart(let replica): return ("restart", [("replica", .name(replica))])
     case .write(let replica, let record):
@@ -136,7 +138,7 @@ package enum Trace {
     }
   }
 
-  private static func copy(
+  private static func envelopeFields(
     _ id: Int, _ message: Message, _ from: Principal, _ to: Principal
   ) -> [(String, JSON)] {
     [
@@ -145,11 +147,11 @@ package enum Trace {
     ] + message.fields.filter { $0.0 != "type" }
   }
 
-  private static func timer(
-    _ owner: Principal, _ name: TimerName, _ what: String
+  private static func timerFields(
+    _ owner: Principal, _ name: TimerName, _ change: String
   ) -> [(String, JSON)] {
-    var first = ("replica", JSON.name(owner))
-    if case .client = owner { first.0 = "client" }
-    return [first, ("name", .string(name.word)), ("what", .string(what))]
+    var ownerField = ("replica", JSON.name(owner))
+    if case .client = owner { ownerField.0 = "client" }
+    return [ownerField, ("name", .string(name.word)), ("what", .string(change))]
   }
 }

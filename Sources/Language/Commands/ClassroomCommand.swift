@@ -15,10 +15,10 @@ package enum ClassroomCommand: Hashable, Sendable {
   /// `reset`: restarts the exercise and marks it as unsolved.
   case reset
   /// `continue`: leaves free play and resumes the lesson.
-  case goOn
+  case continueLesson
 
   /// The keyword of each classroom command, with its description.
-  package static let words = [
+  package static let keywords = [
     Completion("ask", "ask a quiz question about the current step"),
     Completion("answer", "answer the question on the screen: answer R2"),
     Completion("hands", "record a show of hands for each choice: hands 12 3 5"),
@@ -29,30 +29,30 @@ package enum ClassroomCommand: Hashable, Sendable {
   ]
 
   /// Returns whether a line starts with the keyword of a classroom command.
-  package static func isOne(_ line: String) -> Bool {
+  package static func isClassroomCommand(_ line: String) -> Bool {
     let first = line.split(separator: " ").first.map { $0.prefix(10).lowercased() }
-    return words.contains { $0.text == first }
+    return keywords.contains { $0.text == first }
   }
 
   /// Parses a line that starts with the keyword of a classroom command.
   package init(parsing text: String) throws(LanguageError) {
     var parser = try Parser(text, in: Vocabulary())
-    if parser.take("hint") {
+    if parser.consume("hint") {
       self = .hint
-    } else if parser.take("ask") {
+    } else if parser.consume("ask") {
       self = .ask
-    } else if parser.take("solution") {
+    } else if parser.consume("solution") {
       self = .solution
-    } else if parser.take("reset") {
+    } else if parser.consume("reset") {
       self = .reset
-    } else if parser.take("continue") {
-      self = .goOn
-    } else if parser.take("hands") {
+    } else if parser.consume("continue") {
+      self = .continueLesson
+    } else if parser.consume("hands") {
       var hands: [Int] = []
       repeat {
         let expected = "a number for each choice, such as hands 12 3 5"
         hands.append(
-          try parser.number(as: "a valid number of hands", expected, in: 0...Self.mostHands))
+          try parser.number(as: "a valid number of hands", expected, in: 0...Self.maxHands))
       } while !parser.isAtEnd
       self = .hands(hands)
     } else {
@@ -62,8 +62,8 @@ package enum ClassroomCommand: Hashable, Sendable {
       self = .answer(words.count == 2 ? String(words[1]) : "")
       return
     }
-    try parser.end()
+    try parser.expectEnd()
   }
 
-  private static let mostHands = 100_000
+  private static let maxHands = 100_000
 }

@@ -53,24 +53,24 @@ extension Parser {
     let formats: [String] = ExportFormat.allCases.map(\.rawValue)
     var options: ExportOptions = ExportOptions()
     while !isAtEnd {
-      if take(option: "format") {
+      if consume(option: "format") {
         options.format = try word(as: "a format", formats.joined(separator: ", "), among: formats) {
           ExportFormat(rawValue: $0.lowercased())
         }
-      } else if take(option: "from") {
+      } else if consume(option: "from") {
         options.firstStep = try number(as: "a step", "a step number, such as 10")
-      } else if take(option: "to") {
+      } else if consume(option: "to") {
         options.lastStep = try number(as: "a step", "a step number, such as 90")
-      } else if take(option: "seq") {
+      } else if consume(option: "seq") {
         options.sequence = SequenceNumber(
           try number(as: "a sequence number", "a number from 1", in: 1...greatestNumber))
-      } else if take(option: "view") {
+      } else if consume(option: "view") {
         options.view = try word(as: "a view", "a view, such as 1", convert: ExportOptions.view)
-      } else if take(option: "branch") {
+      } else if consume(option: "branch") {
         options.branch = try word("the name of a branch, such as main").text
-      } else if take(option: "size") {
+      } else if consume(option: "size") {
         options.size = try word("columns and rows, such as 80x24").text
-      } else if take(option: "housekeeping") {
+      } else if consume(option: "housekeeping") {
         options.includesHousekeeping = true
       } else {
         throw unexpected("an option: \(names.joined(separator: ", "))", among: names)
@@ -81,9 +81,9 @@ extension Parser {
 
   /// Consumes the option's name, with or without dashes, and any `=` after it; returns false if the
   /// option is not next.
-  mutating func take(option name: String) -> Bool {
-    guard take("--\(name)") || take(name) else { return false }
-    _ = take(sign: "=")
+  mutating func consume(option name: String) -> Bool {
+    guard consume("--\(name)") || consume(name) else { return false }
+    _ = consume(sign: "=")
     return true
   }
 }

@@ -38,7 +38,7 @@ package enum FileCommand: Hashable, Sendable {
 
   /// Parses a file command.
   package init(parsing text: String, in vocabulary: Vocabulary) throws(LanguageError) {
-    self = try Parser(text, in: vocabulary).whole { parser throws(LanguageError) in
+    self = try Parser(text, in: vocabulary).parseLine { parser throws(LanguageError) in
       try parser.fileCommand()
     }
   }
@@ -51,7 +51,7 @@ package enum FileCommand: Hashable, Sendable {
       (["export", quoted(path)] + options.words).joined(separator: " ")
     case .load(let path, nil): "load \(quoted(path))"
     case .open(let name):
-      "open \(name.contains { $0 == "/" } || name.lowercased() == "again" ? quoted(name) : written(name))"
+      "open \(name.contains { $0 == "/" } || name.lowercased() == "again" ? quoted(name) : quotedIfNeeded(name))"
     case .openAgain: "open again"
     case .world(let configuration): "world \(configuration.text)"
     case .load(let path, let line?): "load \(quoted(path)) to line \(line)"
@@ -61,20 +61,22 @@ package enum FileCommand: Hashable, Sendable {
 
 extension Parser {
   fileprivate mutating func fileCommand() throws(LanguageError) -> FileCommand {
-    if take("save") { return .save(try path()) }
-    if take("export") { return .export(try exportPath(), try exportOptions()) }
-    if take("open") { return try open() }
-    if let first = next, take("world") {
+    if consume("save") { return .save(try path()) }
+    if consume("export") { return .export(try exportPath(), try exportOptions()) }
+    if consume("open") { return try open() }
+    if let first = next, consume("world") {
       guard !isAtEnd else { throw unexpected("a setting such as n=7") }
       return .world(try settings(base: Configuration(), at: first))
     }
-    guard take("load") else {
+    guard consume("load") else {
       throw unexpected(
         "save, load or open, followed by a file name", among: ["save", "load", "open"])
     }
     let path = try path()
-    guard take("to") else { return .load(path, toLine: nil) }
-    guard take("line") else { throw unexpected("the word line and a line number", among: ["line"]) }
+    guard consume("to") else { return .load(path, toLine: nil) }
+    guard consume("line") else {
+      throw unexpected("the word line and a line number", among: ["line"])
+    }
     return .load(path, toLine: try lineNumber())
   }
 
@@ -121,8 +123,8 @@ extension Completer {
     let name = Completion("\"", "a file name in quotation marks")
     switch (first, rest.last?.lowercased()) {
     case ("open", nil):
-      let again = Completion("again", "restart the current scenario or session")
-      return context.pages + [again, name]
+      let againCompletion = Completion("again", "restart the current scenario or session")
+      return context.scenarios + [againCompletion, name]
     case ("open", _): return []
     case ("save", nil), ("export", nil): return [name]
     case ("export", "--format"):

@@ -10,7 +10,7 @@ package enum Query: Hashable, Sendable {
   /// `why alice`: why this client waits.
   case client(ClientID)
   /// `why R3 prepared 2`: why a replica has or has not reached a phase for a sequence number.
-  case cell(ReplicaID, Milestone, SequenceNumber)
+  case milestone(ReplicaID, Milestone, SequenceNumber)
 
   /// Returns whether a line starts with `why`.
   package static func isQuestion(_ text: String) -> Bool {
@@ -20,7 +20,7 @@ package enum Query: Hashable, Sendable {
 
   /// Parses a `why` query.
   package init(parsing text: String, in vocabulary: Vocabulary) throws(LanguageError) {
-    self = try Parser(text, in: vocabulary).whole { parser throws(LanguageError) in
+    self = try Parser(text, in: vocabulary).parseLine { parser throws(LanguageError) in
       try parser.query()
     }
   }
@@ -30,7 +30,8 @@ package enum Query: Hashable, Sendable {
     switch self {
     case .progress: "why"
     case .client(let client): "why \(client)"
-    case .cell(let replica, let milestone, let n): "why \(replica) \(milestone.word) \(n.number)"
+    case .milestone(let replica, let milestone, let n):
+      "why \(replica) \(milestone.name) \(n.number)"
     }
   }
 }
@@ -38,24 +39,24 @@ package enum Query: Hashable, Sendable {
 extension Parser {
   mutating func query() throws(LanguageError) -> Query {
     let expected = "a question: why, why alice, why R3 prepared 2"
-    guard take("why") else { throw unexpected(expected, among: ["why"]) }
+    guard consume("why") else { throw unexpected(expected, among: ["why"]) }
     guard !isAtEnd else { return .progress }
     switch try principal() {
     case .client(let client): return .client(client)
-    case .replica(let replica): return .cell(replica, try milestone(), try place())
+    case .replica(let replica): return .milestone(replica, try milestone(), try positiveSequence())
     }
   }
 
   mutating func milestone() throws(LanguageError) -> Milestone {
     let milestones: [Milestone] = Milestone.all(in: vocabulary.protocol)
-    let words = milestones.map(\.word)
+    let words = milestones.map(\.name)
     return try word(as: "a phase", words.joined(separator: ", "), among: words) { text in
-      milestones.first { $0.word == text.lowercased() }
+      milestones.first { $0.name == text.lowercased() }
     }
   }
 
   /// Parses a sequence number and rejects zero.
-  mutating func place() throws(LanguageError) -> SequenceNumber {
+  mutating func positiveSequence() throws(LanguageError) -> SequenceNumber {
     let token = next
     let n = try sequence()
     if n <= .zero, let token { throw parseError("sequence numbers start at 1", at: token) }
@@ -70,7 +71,7 @@ extension Completer {
     case 0: principals
     case 1 where context.vocabulary.replica(named: rest[0]) != nil:
       Milestone.all(in: context.vocabulary.protocol).map {
-        Completion($0.word, "explain why this phase has or has not been reached")
+        Completion($0.name, "explain why this phase has or has not been reached")
       }
     default: []
     }

@@ -26,13 +26,13 @@ package enum SearchCommand: Hashable, Sendable {
   }
 
   /// The goal used if none is given: a violation of agreement.
-  package static let fork: Condition = .violated(.agreement)
+  package static let defaultGoal: Condition = .violated(.agreement)
 
   /// Parses a `search`, `needed` or `retract` command; nil if the line begins with another word.
   package init?(parsing text: String, in vocabulary: Vocabulary) throws(LanguageError) {
     let parser: Parser = try Parser(text, in: vocabulary)
     guard ["search", "needed", "retract"].contains(where: { parser.nextIs($0) }) else { return nil }
-    self = try parser.whole { parser throws(LanguageError) in try parser.searchCommand() }
+    self = try parser.parseLine { parser throws(LanguageError) in try parser.searchCommand() }
   }
 
   /// The command in its canonical spelling.
@@ -50,23 +50,25 @@ package enum SearchCommand: Hashable, Sendable {
 
 extension Parser {
   fileprivate mutating func searchCommand() throws(LanguageError) -> SearchCommand {
-    if take("retract") {
+    if consume("retract") {
       return .retract(
         step: isAtEnd ? nil : try number(as: "a step", "the step of a command, such as 12"))
     }
-    if take("needed") { return .needed(isAtEnd ? SearchCommand.fork : try condition()) }
+    if consume("needed") { return .needed(isAtEnd ? SearchCommand.defaultGoal : try condition()) }
     skip()
     // Hide the options while parsing the condition, which could mistake one for its optional last
     // word.
-    let all: [Token] = tokens
-    let end: Int = all.indices.first { Self.startsOption(all[$0...]) } ?? all.count
-    tokens = Array(all[..<end])
-    let goal: Condition = isAtEnd ? SearchCommand.fork : try condition()
-    tokens = all
+    let allTokens: [Token] = tokens
+    let end: Int =
+      allTokens.indices.first { Self.startsOption(allTokens[$0...]) } ?? allTokens.count
+    tokens = Array(allTokens[..<end])
+    let goal: Condition = isAtEnd ? SearchCommand.defaultGoal : try condition()
+    tokens = allTokens
     let names: [String] = SearchCommand.Option.allCases.map { "--\($0)" }
     var options: [SearchCommand.Option: Int] = [:]
     while !isAtEnd {
-      guard let option = SearchCommand.Option.allCases.first(where: { take(option: $0.rawValue) })
+      guard
+        let option = SearchCommand.Option.allCases.first(where: { consume(option: $0.rawValue) })
       else { throw unexpected("an option: \(names.joined(separator: ", "))", among: names) }
       options[option] = try number(
         as: "a valid number", "a number after --\(option), from 0 to \(greatestNumber)")

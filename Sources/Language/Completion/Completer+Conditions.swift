@@ -20,22 +20,25 @@ extension Completer {
     }
     let end = words.lastIndex { ["and", "or", "not", "("].contains($0) }
     let clause = Array(words[(end.map { $0 + 1 } ?? 0)...])
-    guard let first = clause.first else { return beginnings }
-    let more = operators(isRun)
+    guard let first = clause.first else { return conditionStarts }
+    let continuations = operators(isRun)
     if first.contains("/") {
-      return clause.count == 1 ? [Completion("accepted", "the client has accepted a result")] : more
+      return clause.count == 1
+        ? [Completion("accepted", "the client has accepted a result")] : continuations
     }
     let names = context.vocabulary.replicas.map { $0.description.lowercased() }
     if clients.contains(where: { $0.text == first }) {
-      if clause.count > 1 { return predicate(Array(clause.dropFirst()), ofReplica: true, more) }
+      if clause.count > 1 {
+        return predicate(Array(clause.dropFirst()), ofReplica: true, continuations)
+      }
       return [
         Completion("sent", "has sent messages of this type: sent REQUEST"),
         Completion("timer", "its timer is running: timer retry"),
       ]
     }
-    guard names.contains(first) else { return predicate(clause, ofReplica: false, more) }
+    guard names.contains(first) else { return predicate(clause, ofReplica: false, continuations) }
     if clause.count == 1 { return states + predicates }
-    return predicate(Array(clause.dropFirst()), ofReplica: true, more)
+    return predicate(Array(clause.dropFirst()), ofReplica: true, continuations)
   }
 
   private func operators(_ isRun: Bool) -> [Completion] {
@@ -43,7 +46,7 @@ extension Completer {
       + (isRun ? [Completion("within", "set a time limit: within 60s")] : [])
   }
 
-  private var beginnings: [Completion] {
+  private var conditionStarts: [Completion] {
     predicates
       + [
         Completion("violated", "an invariant has been violated"),
@@ -89,7 +92,7 @@ extension Completer {
   /// Returns the completions for a simple condition, given its words without any leading replica
   /// name.
   private func predicate(
-    _ clause: [String], ofReplica: Bool, _ more: [Completion]
+    _ clause: [String], ofReplica: Bool, _ continuations: [Completion]
   ) -> [Completion] {
     let scope =
       ofReplica ? [] : [Completion("at", "choose the replicas: at all correct, at any correct")]
@@ -108,46 +111,50 @@ extension Completer {
     case "refused" where count == 1, "accepted" where count == 1:
       return Rule.allCases.map { Completion($0.name, $0.title) }
     case "violated" where count == 1:
-      return Invariant.allCases.map { Completion($0.name, "an invariant") } + more
-    case "violated", "idle", "crashed", "faulty": return more
-    case "time": return count == 1 ? durations : more
-    case "holds": return count < 3 ? [] : scope + more
+      return Invariant.allCases.map { Completion($0.name, "an invariant") } + continuations
+    case "violated", "idle", "crashed", "faulty": return continuations
+    case "time": return count == 1 ? durations : continuations
+    case "holds": return count < 3 ? [] : scope + continuations
     case "executed", "prepared", "pre-prepared", "committed", "tentative", "rolled-back":
       if count == 1 { return [Completion("1", "a sequence number")] }
-      return (count == 2 ? digests : []) + scope + more
+      return (count == 2 ? digests : []) + scope + continuations
     case "view", "changing", "stable":
       if count == 1 {
         return [Completion("1", "at least this number"), Completion("=", "exactly: = 1")]
       }
-      return clause.last == "=" ? [Completion("1", "a number")] : scope + more
-    case "refused", "accepted": return scope + more
-    case "timer": return count == 1 ? timers : more
+      return clause.last == "=" ? [Completion("1", "a number")] : scope + continuations
+    case "refused", "accepted": return scope + continuations
+    case "timer": return count == 1 ? timers : continuations
     case "disk":
       guard count == 1 else {
-        return predicate(Array(clause.dropFirst()), ofReplica: ofReplica, more)
+        return predicate(Array(clause.dropFirst()), ofReplica: ofReplica, continuations)
       }
       let words = ["pre-prepared", "prepared", "committed", "view", "changing", "stable"]
       return predicates.filter { words.contains($0.text) }
-    case "sent": return sent(Array(clause.dropFirst()), ofOne: ofReplica, more)
+    case "sent":
+      return sentCondition(Array(clause.dropFirst()), hasSender: ofReplica, continuations)
     case "c", "p", "v", "o":
       guard let set = ViewChangeSet(rawValue: word.uppercased()) else { return [] }
       if count == 1 { return entries(of: set) + [Completion("empty", "the set is empty")] }
-      return (count == 2 && set.isNumbered && clause[1] != "empty" ? digests : []) + scope + more
+      return (count == 2 && set.isKeyedBySequence && clause[1] != "empty" ? digests : []) + scope
+        + continuations
     default: return []
     }
   }
   /// Returns the completions for the arguments of a `sent` condition.
-  private func sent(_ rest: [String], ofOne: Bool, _ more: [Completion]) -> [Completion] {
+  private func sentCondition(_ rest: [String], hasSender: Bool, _ continuations: [Completion])
+    -> [Completion]
+  {
     var rest = rest[...]
     guard rest.popFirst() != nil else { return kinds }
     let isLink = rest.first.map { $0.contains(">") && !$0.contains("=") } ?? false
-    let begins = rest.isEmpty
+    let isAfterKind = rest.isEmpty
     if isLink { rest.removeFirst() }
     let filters = filters(&rest)
     let relations = [Completion("<=", "at most: <= 9"), Completion("=", "exactly: = 9")]
     if let last = rest.last {
-      return last.hasSuffix("=") ? [Completion("9", "a number of messages")] : more
+      return last.hasSuffix("=") ? [Completion("9", "a number of messages")] : continuations
     }
-    return (begins && !ofOne ? links : []) + filters + relations + more
+    return (isAfterKind && !hasSender ? links : []) + filters + relations + continuations
   }
 }

@@ -5,24 +5,24 @@ extension Completer {
   /// Returns the completions for a command such as `misbehave R0 withhold COMMIT to R1,R2 n 1..3 v
   /// 0`.
   func faultSpecification(_ rest: [String]) -> [Completion] {
-    guard let who = rest.first else { return principals }
-    if clients.contains(where: { $0.text == who.lowercased() }) { return clientFault(rest) }
+    guard let nodeName = rest.first else { return principals }
+    if clients.contains(where: { $0.text == nodeName.lowercased() }) { return clientFault(rest) }
     guard rest.count > 1 else {
-      return FaultKind.allCases.map { Completion($0.word, $0.title) }
+      return FaultKind.allCases.map { Completion($0.keyword, $0.title) }
     }
     let name = rest[1].lowercased()
-    guard let kind = FaultKind.allCases.first(where: { $0.word == name }) else { return [] }
-    let behind = rest.dropFirst(2).map { $0.lowercased() }
-    guard let first = behind.first else {
+    guard let kind = FaultKind.allCases.first(where: { $0.keyword == name }) else { return [] }
+    let arguments = rest.dropFirst(2).map { $0.lowercased() }
+    guard let first = arguments.first else {
       return parameters(of: kind) + (needsParameter(kind) ? [] : target(after: []))
     }
-    let words: [String] = if case .words(let words) = kind.form { words } else { [] }
+    let words: [String] = if case .words(let words) = kind.parameterForm { words } else { [] }
     let hasParameter = needsParameter(kind) || words.contains(first)
-    return target(after: Array(behind.dropFirst(hasParameter ? 1 : 0)))
+    return target(after: Array(arguments.dropFirst(hasParameter ? 1 : 0)))
   }
 
   private func needsParameter(_ kind: FaultKind) -> Bool {
-    switch kind.form {
+    switch kind.parameterForm {
     case .none, .words: false
     default: true
     }
@@ -30,7 +30,7 @@ extension Completer {
 
   private func parameters(of kind: FaultKind) -> [Completion] {
     let help = kind.parameterHelp
-    switch kind.form {
+    switch kind.parameterForm {
     case .none: return []
     case .message: return kinds
     case .client: return clients.map { Completion($0.text, help) }
@@ -45,10 +45,10 @@ extension Completer {
   /// Completes a partly typed list, such as `R1,`, with each name that it does not contain yet.
   func list(of names: [Completion]) -> [Completion] {
     guard let end = partial.lastIndex(of: ",") else { return names }
-    let before = String(partial[...end])
-    let named = before.lowercased().split(separator: ",").map(String.init)
-    return names.filter { !named.contains($0.text.lowercased()) }
-      .map { Completion(before + $0.text, $0.explanation) }
+    let typedPrefix = String(partial[...end])
+    let listedNames = typedPrefix.lowercased().split(separator: ",").map(String.init)
+    return names.filter { !listedNames.contains($0.text.lowercased()) }
+      .map { Completion(typedPrefix + $0.text, $0.explanation) }
   }
 
   /// Returns the completions for the clauses that limit a fault, as in `to R1,R2 n 1..3 v 0`.
@@ -58,17 +58,17 @@ extension Completer {
     case "n": return ["1", "1..3"].map { Completion($0, "these sequence numbers") }
     case "v": return ["0", "0..2"].map { Completion($0, "these views") }
     default:
-      var offers: [Completion] = []
+      var completions: [Completion] = []
       if !words.contains("to"), !words.contains("n"), !words.contains("v") {
-        offers.append(Completion("to", "for these recipients only: to R1,R2"))
+        completions.append(Completion("to", "for these recipients only: to R1,R2"))
       }
       if !words.contains("n"), !words.contains("v") {
-        offers.append(Completion("n", "at these sequence numbers only: n 1..3"))
+        completions.append(Completion("n", "at these sequence numbers only: n 1..3"))
       }
       if !words.contains("v") {
-        offers.append(Completion("v", "in these views only: v 0..2"))
+        completions.append(Completion("v", "in these views only: v 0..2"))
       }
-      return offers
+      return completions
     }
   }
 }

@@ -4,7 +4,7 @@ internal import Simulation
 /// Completions for traffic patterns, single messages and message alterations.
 extension Completer {
   /// Example percentages of a link's messages.
-  var shares: [Completion] {
+  var percentages: [Completion] {
     ["10%", "50%", "100%"].map { Completion($0, "a percentage of the messages") }
   }
 
@@ -14,12 +14,12 @@ extension Completer {
 
   /// Returns the completions for a traffic pattern such as `COMMIT R1>R2 v0 n1..3`, plus
   /// `continuations` once the pattern is complete.
-  func traffic(_ rest: [String], _ more: [Completion] = []) -> [Completion] {
+  func traffic(_ rest: [String], _ continuations: [Completion] = []) -> [Completion] {
     var rest = rest[...]
     let hasKind = rest.first.map(Self.isKind) ?? false
     if hasKind { rest.removeFirst() }
     guard rest.popFirst() != nil else { return links + (hasKind ? [] : kinds) }
-    return filters(&rest) + (rest.isEmpty ? more : [])
+    return filters(&rest) + (rest.isEmpty ? continuations : [])
   }
 
   /// Removes leading view and sequence filters (`v0`, `n1`) from `rest`, and offers the unused
@@ -30,9 +30,9 @@ extension Completer {
       Completion("n1", "a sequence number, or a range: n1..3"),
     ]
     while let word = rest.first?.lowercased(), word.dropFirst().first?.isNumber == true,
-      let known = filters.firstIndex(where: { $0.text.first == word.first })
+      let index = filters.firstIndex(where: { $0.text.first == word.first })
     {
-      filters.remove(at: known)
+      filters.remove(at: index)
       rest.removeFirst()
     }
     return rest.isEmpty ? filters : []
@@ -52,9 +52,9 @@ extension Completer {
     }
     if first.hasPrefix("#") { return rest.count == 1 ? [ifAny] : [] }
     guard Self.isKind(first) else { return others() }
-    let known = others()
-    let plain = traffic(rest, [ifAny])
-    return plain + known.filter { !plain.contains($0) }
+    let alternatives = others()
+    let trafficCompletions = traffic(rest, [ifAny])
+    return trafficCompletions + alternatives.filter { !trafficCompletions.contains($0) }
   }
 
   /// Returns the completions that select one message, or several with `each`.
@@ -69,29 +69,30 @@ extension Completer {
 
   /// Returns the completions that select a message and then an alteration to it.
   func alteration(_ rest: [String]) -> [Completion] {
-    let words = Alteration.words.map { $0.lowercased() }
+    let words = Alteration.keywords.map { $0.lowercased() }
     guard let index = rest.firstIndex(where: { words.contains($0.lowercased()) }) else {
-      let isNamed = rest.first?.hasPrefix("#") == true || rest.count > 1
-      return isNamed ? alterations + message(rest).filter { $0.text != "if" } : message(rest)
+      let hasSelectedMessage = rest.first?.hasPrefix("#") == true || rest.count > 1
+      return hasSelectedMessage
+        ? alterations + message(rest).filter { $0.text != "if" } : message(rest)
     }
-    let behind = Array(rest[(index + 1)...])
+    let arguments = Array(rest[(index + 1)...])
     guard let set = ViewChangeSet(rawValue: rest[index].uppercased()) else {
-      return behind.isEmpty ? content(of: rest[index]) : []
+      return arguments.isEmpty ? values(for: rest[index]) : []
     }
-    switch behind.count {
+    switch arguments.count {
     case 0: return entries(of: set)
-    case 1: return alterations.filter { Alteration.entryWords.contains($0.text) }
-    case 2: return content(of: behind[1])
+    case 1: return alterations.filter { Alteration.entryKeywords.contains($0.text) }
+    case 2: return values(for: arguments[1])
     default: return []
     }
   }
 
   /// Returns the completions that select an entry of the set C, P, V or O of a view change.
   func entries(of set: ViewChangeSet) -> [Completion] {
-    set.isNumbered ? [Completion("1", "the entry for this sequence number")] : replicas
+    set.isKeyedBySequence ? [Completion("1", "the entry for this sequence number")] : replicas
   }
 
-  private func content(of word: String) -> [Completion] {
+  private func values(for word: String) -> [Completion] {
     switch word.lowercased() {
     case "view": [Completion("1", "a view")]
     case "n": [Completion("1", "a sequence number")]
@@ -105,7 +106,7 @@ extension Completer {
 
   private var alterations: [Completion] {
     zip(
-      Alteration.words,
+      Alteration.keywords,
       [
         "change the view", "change the sequence number", "change the digest",
         "change the claimed sender", "change the result in a REPLY", "withhold it",

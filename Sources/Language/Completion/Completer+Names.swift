@@ -8,7 +8,7 @@ extension Completer {
 
   /// The rules that can be switched off.
   var rules: [Completion] {
-    Rule.allCases.filter { $0.cannotBeOff == nil }.map { Completion($0.name, $0.title) }
+    Rule.allCases.filter { $0.reasonCannotBeDisabled == nil }.map { Completion($0.name, $0.title) }
   }
 
   var clients: [Completion] {
@@ -33,7 +33,7 @@ extension Completer {
 
   /// The arguments of the `timers` command, which makes the running view-change timers expire
   /// together or in turn.
-  var spreads: [Completion] {
+  var timerSpreadOptions: [Completion] {
     [
       Completion("tie", "the timers all expire at the same instant"),
       Completion("spread", "the timers expire one after another: spread 300ms"),
@@ -44,20 +44,20 @@ extension Completer {
   var links: [Completion] {
     let ends = principals + [Completion("*", "any replica or client")]
     if let end = partial.lastIndex(of: ">") {
-      let before = String(partial[...end])
+      let typedPrefix = String(partial[...end])
       return ends.filter {
-        $0.text == "*" || !before.lowercased().hasPrefix($0.text.lowercased() + ">")
+        $0.text == "*" || !typedPrefix.lowercased().hasPrefix($0.text.lowercased() + ">")
       }
-      .map { Completion(before + $0.text, "to \($0.explanation)") }
+      .map { Completion(typedPrefix + $0.text, "to \($0.explanation)") }
     }
     return ends.map { Completion("\($0.text)>", "from \($0.explanation)") }
       + principals.map { Completion("\($0.text)<>", "\($0.explanation), in both directions") }
   }
 
   var kinds: [Completion] {
-    let known = context.vocabulary.protocol
-    return (Message.Kind.all(in: known) + context.optionalKinds).map {
-      Completion($0.rawValue, Self.explanation(of: $0, in: known.terms))
+    let replicationProtocol = context.vocabulary.protocol
+    return (Message.Kind.all(in: replicationProtocol) + context.optionalKinds).map {
+      Completion($0.rawValue, Self.explanation(of: $0, in: replicationProtocol.terms))
     }
   }
 
@@ -137,13 +137,13 @@ extension Completer {
   func forgery(_ rest: [String]) -> [Completion] {
     if rest.isEmpty { return links.filter { !$0.text.contains("*") && !$0.text.contains("<") } }
     var rest = Array(rest.dropFirst())
-    let mayClaim = rest.isEmpty
+    let mayImpersonate = rest.isEmpty
     if rest.first?.lowercased() == "as" {
       if rest.count == 1 { return replicas }
       rest.removeFirst(2)
     }
     guard let first = rest.first else {
-      return kinds + (mayClaim ? [Completion("as", "impersonate another replica")] : [])
+      return kinds + (mayImpersonate ? [Completion("as", "impersonate another replica")] : [])
     }
     guard let kind = Message.Kind(rawValue: first.uppercased()) else { return [] }
     if kind == .viewChange, rest.count > 1 { return claims(after: rest.dropFirst(2)) }
@@ -151,22 +151,22 @@ extension Completer {
   }
 
   /// Returns the completions for the field at `position` in a forged message.
-  private func content(of kind: Message.Kind, _ place: Int) -> [Completion] {
+  private func content(of kind: Message.Kind, _ position: Int) -> [Completion] {
     let view = [Completion("v0", "a view"), Completion("v1", "a view")]
-    let number = [Completion("n1", "a sequence number")]
+    let sequence = [Completion("n1", "a sequence number")]
     let requests = context.requests.map { Completion("\($0)", "a request") }
     if context.vocabulary.protocol.usesGenericForgery(for: kind) {
-      return place == 0
+      return position == 0
         ? view
         : digests
-          + (place == 1
-            ? number + [Completion("of", "the view or ballot that the entries come from")] : [])
+          + (position == 1
+            ? sequence + [Completion("of", "the view or ballot that the entries come from")] : [])
     }
-    let places: [[Completion]] =
+    let completionsByField: [[Completion]] =
       switch kind {
       case .request: [requests]
-      case .prePrepare, .prepare, .commit: [view, number, digests]
-      case .checkpoint, .fetch, .data, .decided: [number, digests]
+      case .prePrepare, .prepare, .commit: [view, sequence, digests]
+      case .checkpoint, .fetch, .data, .decided: [sequence, digests]
       case .reply: [view, requests, [Completion("LIE", "a result")]]
       case .viewChange: [view]
       case .newView:
@@ -181,6 +181,6 @@ extension Completer {
       case .epoch: [[Completion("1", "an epoch number")], replicas, replicas]
       default: []
       }
-    return places.indices.contains(place) ? places[place] : []
+    return completionsByField.indices.contains(position) ? completionsByField[position] : []
   }
 }

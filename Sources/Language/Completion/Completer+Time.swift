@@ -7,7 +7,7 @@ extension Completer {
     switch first {
     case "step": return rest.isEmpty ? [Completion("12", "a number of events")] : []
     case "back": return back(rest)
-    case "next": return landmark(rest) ?? []
+    case "next": return navigationTarget(rest) ?? []
     case "goto": return goTo(rest)
     case "break":
       if rest.first?.lowercased() == "off" {
@@ -43,19 +43,21 @@ extension Completer {
     if rest.first?.lowercased() == "until" {
       return condition(Array(rest.dropFirst()), isRun: false)
     }
-    guard let known = landmark(rest) else { return [] }
+    guard let targets = navigationTarget(rest) else { return [] }
     let others = [
       Completion("until", "go back to the last step where a condition became true"),
       Completion("12", "a number of steps"),
     ]
-    return rest.isEmpty ? others + durations + known : known
+    return rest.isEmpty ? others + durations + targets : targets
   }
 
   /// Returns the completions for a navigation target and its argument; nil if the target takes no
   /// further word.
-  private func landmark(_ rest: [String]) -> [Completion]? {
+  private func navigationTarget(_ rest: [String]) -> [Completion]? {
     if rest.isEmpty {
-      return NavigationTarget.general.map { Completion($0.word, Self.explanation(of: $0)) }
+      return NavigationTarget.withoutArguments.map {
+        Completion($0.keyword, Self.explanation(of: $0))
+      }
         + [
           Completion("at", "the nearest event at a replica"),
           Completion("change", "a replica's value changes"),
@@ -65,8 +67,8 @@ extension Completer {
     return rest.count == 1 && rest[0].lowercased() == "at" ? replicas : nil
   }
 
-  private static func explanation(of landmark: NavigationTarget) -> String {
-    switch landmark {
+  private static func explanation(of target: NavigationTarget) -> String {
+    switch target {
     case .phase: "a sequence number first reaches a phase"
     case .event: "any of these kinds except a phase or a note"
     case .view: "the first replica enters a view"

@@ -12,7 +12,7 @@ struct Completer {
   func candidates() -> [Completion] {
     guard let first = words.first?.lowercased() else { return commands }
     let rest = Array(words.dropFirst())
-    if let known = timeCommand(first, rest) ?? fileCommand(first, rest) { return known }
+    if let completions = timeCommand(first, rest) ?? fileCommand(first, rest) { return completions }
     switch first {
     case "run":
       guard let second = rest.first else {
@@ -23,7 +23,8 @@ struct Completer {
     case "search": return search(rest)
     case "deliver", "drop", "release": return copies(rest)
     case "duplicate":
-      return rest.isEmpty ? message(rest) + links : message(rest) { self.traffic(rest, shares) }
+      return rest.isEmpty
+        ? message(rest) + links : message(rest) { self.traffic(rest, percentages) }
     case "hold":
       if rest.first?.lowercased() == "every" { return traffic(Array(rest.dropFirst())) }
       let every = Completion("every", "hold back all future messages: every COMMIT R1>R2")
@@ -42,11 +43,11 @@ struct Completer {
       return rest.isEmpty ? replicas : rest.count == 1 ? [amnesia] : []
     case "fire": return rest.isEmpty ? principals : rest.count == 1 ? timers : []
     case "timers":
-      if rest.isEmpty { return spreads }
+      if rest.isEmpty { return timerSpreadOptions }
       return rest.count == 1 && rest[0].lowercased() == "spread" ? durations : []
     case "cut", "heal": return traffic(rest)
     case "delay", "jitter": return traffic(rest, durations)
-    case "lose": return traffic(rest, shares)
+    case "lose": return traffic(rest, percentages)
     case "timeout": return rest.isEmpty ? replicas : rest.count == 1 ? durations : []
     case "partition": return partition(rest)
     case "rule":
@@ -73,7 +74,7 @@ struct Completer {
         Completion("export", "write the run as a figure, a web page or a recording"),
         Completion("open", "open another demo, scenario or session"),
         Completion("world", "start a new cluster with these settings: world n=7 seed=3"),
-      ] + ClassroomCommand.words
+      ] + ClassroomCommand.keywords
   }
 
   private static func explanation(ofCommand word: String) -> String {
@@ -128,10 +129,10 @@ struct Completer {
   }
 
   private func partition(_ rest: [String]) -> [Completion] {
-    let named = Set(rest.map { $0.lowercased() })
-    let others = principals.filter { !named.contains($0.text.lowercased()) }
+    let listedNames = Set(rest.map { $0.lowercased() })
+    let unlisted = principals.filter { !listedNames.contains($0.text.lowercased()) }
     return rest.isEmpty || rest.last == "|"
-      ? others : others + [Completion("|", "start the next group")]
+      ? unlisted : unlisted + [Completion("|", "start the next group")]
   }
 
   private func equivocation(_ rest: [String]) -> [Completion] {
@@ -139,8 +140,8 @@ struct Completer {
     if rest.last?.lowercased() == "votes" { return [] }
     if rest.dropFirst().first?.lowercased() == "with" { return rest.count == 2 ? replicas : [] }
     if let end = partial.lastIndex(where: { $0 == ">" || $0 == "," }) {
-      let before = String(partial[...end])
-      return replicas.map { Completion(before + $0.text, $0.explanation) }
+      let typedPrefix = String(partial[...end])
+      return replicas.map { Completion(typedPrefix + $0.text, $0.explanation) }
     }
     return context.requests.map { Completion("\($0)>", "propose \($0) to these replicas") }
       + [Completion("votes", "also vote for the proposal that each group received")]
@@ -151,8 +152,8 @@ struct Completer {
     if let sign = partial.firstIndex(of: "="),
       let setting = Setting(named: String(partial[..<sign]))
     {
-      let written = partial[...sign]
-      return setting.values.map { Completion(written + $0.text, $0.explanation) }
+      let typedPrefix = partial[...sign]
+      return setting.values.map { Completion(typedPrefix + $0.text, $0.explanation) }
     }
     return Setting.allCases.map { Completion("\($0.word)=", $0.explanation) }
   }

@@ -37,21 +37,21 @@ package struct CompletionContext: Hashable, Sendable {
   /// The names of the timeline's branches.
   package var branches: [String]
   /// The scenarios that can be opened by name, each with its title.
-  package var pages: [Completion]
+  package var scenarios: [Completion]
   /// The message types that the cluster's settings add to those of its protocol.
   package var optionalKinds: [Message.Kind]
 
   package init(
     vocabulary: Vocabulary = Vocabulary(), messages: [InFlight] = [],
     requests: [RequestName] = [], digestCount: Int = 0, branches: [String] = [],
-    pages: [Completion] = [], optionalKinds: [Message.Kind] = []
+    scenarios: [Completion] = [], optionalKinds: [Message.Kind] = []
   ) {
     self.vocabulary = vocabulary
     self.messages = messages
     self.requests = requests
     self.digestCount = digestCount
     self.branches = branches
-    self.pages = pages
+    self.scenarios = scenarios
     self.optionalKinds = optionalKinds
   }
 }
@@ -67,15 +67,15 @@ package func completions(for line: String, in context: CompletionContext) -> [Co
     partial.removeFirst()
   }
   if !opening.isEmpty { words.append("(") }
-  words = words.flatMap(separated)
+  words = words.flatMap(splittingParentheses)
   let completer = Completer(context: context, words: words, partial: partial)
-  let wanted = partial.lowercased()
-  return completer.candidates().filter { $0.text.lowercased().hasPrefix(wanted) }
+  let prefix = partial.lowercased()
+  return completer.candidates().filter { $0.text.lowercased().hasPrefix(prefix) }
     .map { Completion(opening + $0.text, $0.explanation) }
 }
 
 /// Splits a word's leading and trailing parentheses into words of their own.
-private func separated(_ word: String) -> [String] {
+private func splittingParentheses(_ word: String) -> [String] {
   var word = Substring(word)
   var before: [String] = []
   var after: [String] = []

@@ -20,7 +20,7 @@ package enum AnswerExpression: Hashable, Sendable {
   case votes(ReplicaID, Message.Kind, SequenceNumber)
   /// `R1 lacks COMMIT 1`: the number of further votes that the replica needs for the sequence
   /// number.
-  case lack(ReplicaID, Message.Kind, SequenceNumber)
+  case missingVotes(ReplicaID, Message.Kind, SequenceNumber)
   /// `R1 request 2`: the short name of the digest that the replica accepted at the sequence number.
   case digest(ReplicaID, SequenceNumber)
   /// `R1 O`: the proposals in the NEW-VIEW with which the replica entered its view.
@@ -30,7 +30,7 @@ package enum AnswerExpression: Hashable, Sendable {
   /// A literal answer, such as `36`, `yes` or `rule committed if R1 refused committed`.
   ///
   /// The optional condition must hold for the answer to be valid.
-  case stated(AnswerValue, given: Condition?)
+  case literal(AnswerValue, given: Condition?)
 
   /// The number of replicas, the number of tolerated faults, or the quorum size.
   package enum ClusterSize: String, Hashable, Sendable, CaseIterable {
@@ -50,10 +50,10 @@ extension AnswerExpression {
       case .status, .phase, .value: .word
       }
     case .primary: .replica
-    case .copies, .votes, .lack, .size: .number
+    case .copies, .votes, .missingVotes, .size: .number
     case .digest: .digest
     case .proposals: .proposals
-    case .stated(let fact, _): fact.kind
+    case .literal(let value, _): value.kind
     }
   }
 }

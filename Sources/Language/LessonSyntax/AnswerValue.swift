@@ -89,36 +89,38 @@ extension AnswerValue {
   package init(
     parsing text: String, as kind: Kind, in vocabulary: Vocabulary
   ) throws(LanguageError) {
-    self = try Parser(text, in: vocabulary).whole { parser throws(LanguageError) in
-      try parser.fact(kind)
+    self = try Parser(text, in: vocabulary).parseLine { parser throws(LanguageError) in
+      try parser.answerValue(kind)
     }
   }
 }
 
 extension Parser {
   /// Parses an answer value of the given kind.
-  mutating func fact(_ kind: AnswerValue.Kind) throws(LanguageError) -> AnswerValue {
+  mutating func answerValue(_ kind: AnswerValue.Kind) throws(LanguageError) -> AnswerValue {
     guard let token = next, token.kind != .sign else { throw unexpected(kind.expected) }
     let word = token.text.lowercased()
     switch kind {
     case .truth:
       let isTrue = ["yes", "y", "true"].contains(word)
-      guard isTrue || ["no", "n", "false"].contains(word) else { throw wrong(token, kind) }
+      guard isTrue || ["no", "n", "false"].contains(word) else {
+        throw invalidAnswerError(token, kind)
+      }
       skip()
       return .truth(isTrue)
     case .number:
       if token.text.contains("."), token.text.first?.isNumber == true {
         return .number(try view().number)
       }
-      guard let number = naturalNumber(token.text) else { throw wrong(token, kind) }
+      guard let number = naturalNumber(token.text) else { throw invalidAnswerError(token, kind) }
       skip()
       return .number(number)
     case .replica:
-      guard vocabulary.looksLikeReplica(token.text) else { throw wrong(token, kind) }
+      guard vocabulary.looksLikeReplica(token.text) else { throw invalidAnswerError(token, kind) }
       return .replica(try replica())
     case .replicas: return .replicas(try replicas(kind))
     case .digest:
-      guard let name = Self.nameOfDigest(word) else { throw wrong(token, kind) }
+      guard let name = Self.nameOfDigest(word) else { throw invalidAnswerError(token, kind) }
       skip()
       return .digest(name)
     case .proposals: return .proposals(try proposals(kind))
@@ -135,8 +137,8 @@ extension Parser {
     }
   }
 
-  private func wrong(_ token: Token, _ kind: AnswerValue.Kind) -> LanguageError {
-    parseError("\(token.shown) is not a valid answer", at: token, kind.expected)
+  private func invalidAnswerError(_ token: Token, _ kind: AnswerValue.Kind) -> LanguageError {
+    parseError("\(token.quotedExcerpt) is not a valid answer", at: token, kind.expected)
   }
 
   /// Normalises a lower-case digest name to its display form, such as `A`, `null` or `none`; nil if
@@ -148,12 +150,12 @@ extension Parser {
 
   /// Parses a list of replicas: `R1 R3`, `R1, R3`, `R1 and R3` or `none`.
   private mutating func replicas(_ kind: AnswerValue.Kind) throws(LanguageError) -> [ReplicaID] {
-    if take("none") { return [] }
+    if consume("none") { return [] }
     var replicas: [ReplicaID] = []
     while let token = next {
-      if take(sign: ",") || take("and") { continue }
+      if consume(sign: ",") || consume("and") { continue }
       guard token.kind == .word, vocabulary.looksLikeReplica(token.text) else {
-        throw wrong(token, kind)
+        throw invalidAnswerError(token, kind)
       }
       let replica = try replica()
       if !replicas.contains(replica) { replicas.append(replica) }
@@ -165,15 +167,15 @@ extension Parser {
   private mutating func proposals(_ kind: AnswerValue.Kind) throws(LanguageError) -> [AnswerValue
     .Proposal]
   {
-    if take("empty") || take("none") { return [] }
+    if consume("empty") || consume("none") { return [] }
     var proposals: [AnswerValue.Proposal] = []
     while let token = next {
-      if take(sign: ",") { continue }
+      if consume(sign: ",") { continue }
       let parts = token.text.split(separator: ":", omittingEmptySubsequences: false)
       guard token.kind == .word, parts.count == 2,
         let number = naturalNumber(parts[0].drop { $0.lowercased() == "n" }),
         let name = Self.nameOfDigest(parts[1].lowercased()), name != "none"
-      else { throw wrong(token, kind) }
+      else { throw invalidAnswerError(token, kind) }
       skip()
       proposals.append(AnswerValue.Proposal(SequenceNumber(number), name))
     }

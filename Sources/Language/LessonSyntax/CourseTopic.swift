@@ -80,5 +80,5 @@ package enum CourseTopic: String, Hashable, Sendable, CaseIterable {
   }
 
   /// Whether the topic has no lesson, exercise or quiz question.
-  package var isLater: Bool { self == .nondeterminism }
+  package var isUncovered: Bool { self == .nondeterminism }
 }

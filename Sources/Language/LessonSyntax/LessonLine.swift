@@ -42,20 +42,20 @@ package enum LessonLine: Hashable, Sendable {
   /// One option of a multiple-choice question.
   package struct Choice: Hashable, Sendable {
     package let text: String
-    package let mark: Mark?
+    package let correctness: Correctness?
     /// The feedback for this choice, written as `because "…"`.
     package let remark: String?
 
     /// The criterion that makes a choice correct.
-    package enum Mark: Hashable, Sendable {
+    package enum Correctness: Hashable, Sendable {
       /// The scenario declares the choice correct.
       case right
       /// The choice is correct if the condition holds when the answer is revealed.
       case given(Condition)
     }
 
-    package init(_ text: String, _ mark: Mark? = nil, because remark: String? = nil) {
-      (self.text, self.mark, self.remark) = (text, mark, remark)
+    package init(_ text: String, _ correctness: Correctness? = nil, because remark: String? = nil) {
+      (self.text, self.correctness, self.remark) = (text, correctness, remark)
     }
   }
 
@@ -111,7 +111,7 @@ extension LessonLine {
 
   /// Whether the line adds to the lesson's preceding stop, such as a question or task, instead of
   /// preparing the next one.
-  package var isPart: Bool {
+  package var belongsToPreviousStop: Bool {
     switch self {
     case .choice, .answer, .because, .when, .until, .goal, .allow, .limit, .hint, .solution,
       .presenterNote:
@@ -126,7 +126,7 @@ extension LessonLine {
     case .show(let tabSelection): "show \(tabSelection.text)"
     case .focus(let replica): "focus \(replica)"
     case .big(let isOn): "big \(isOn ? "on" : "off")"
-    case .point(let pointer): "point \(pointer?.text ?? "off")"
+    case .point(let target): "point \(target?.text ?? "off")"
     case .presenterNote(let text): "speaker \(quoted(text))"
     case .ask(let text): "ask \(quoted(text))"
     case .choice(let choice): choice.line
@@ -153,7 +153,7 @@ extension LessonLine {
 extension LessonLine.Choice {
   fileprivate var line: String {
     let mark =
-      switch mark {
+      switch correctness {
       case nil: ""
       case .right: " right"
       case .given(let condition): " if \(condition.text)"

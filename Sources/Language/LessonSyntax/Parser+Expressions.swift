@@ -13,7 +13,7 @@ extension Parser {
     guard let token = next, token.kind != .sign else {
       throw unexpected(expected, among: expressionWords)
     }
-    if token.kind == .quoted { return try stated(.word(try narration())) }
+    if token.kind == .quoted { return try literalAnswer(.word(try narration())) }
     let word = token.text.lowercased()
     switch word {
     case "whether":
@@ -21,7 +21,7 @@ extension Parser {
       return .whether(try condition())
     case "who":
       skip()
-      return .who(try sentence(of: ReplicaID(0)))
+      return .who(try simpleCondition(of: ReplicaID(0)))
     case "primary":
       skip()
       return .primary(try view())
@@ -30,19 +30,22 @@ extension Parser {
       return .copies(try copies())
     case "rule":
       skip()
-      return try stated(.rule(try rule()))
-    case "yes", "no": return try stated(try fact(.truth))
+      return try literalAnswer(.rule(try rule()))
+    case "yes", "no": return try literalAnswer(try answerValue(.truth))
     default: break
     }
     if let size = AnswerExpression.ClusterSize(rawValue: token.text) {
       skip()
       return .size(size)
     }
-    if naturalNumber(token.text) != nil { return try stated(try fact(.number)) }
-    if Rule.allCases.contains(where: { $0.name == word }) { return try stated(.rule(try rule())) }
+    if naturalNumber(token.text) != nil { return try literalAnswer(try answerValue(.number)) }
+    if Rule.allCases.contains(where: { $0.name == word }) {
+      return try literalAnswer(.rule(try rule()))
+    }
     guard vocabulary.looksLikeReplica(token.text) else {
       throw parseError(
-        "\(token.shown) is not a query or an answer", at: token, expected, among: expressionWords)
+        "\(token.quotedExcerpt) is not a query or an answer", at: token, expected,
+        among: expressionWords)
     }
     return try expression(of: try replica())
   }
@@ -52,10 +55,10 @@ extension Parser {
   /// If no property or vote count follows, the replica itself is the answer.
   private mutating func expression(of replica: ReplicaID) throws(LanguageError) -> AnswerExpression
   {
-    if isAtEnd || nextIs("if") { return try stated(.replica(replica)) }
-    if take("has") { return .votes(replica, try voteKind(), try place()) }
-    if take("lacks") { return .lack(replica, try voteKind(), try place()) }
-    if take("request") { return .digest(replica, try place()) }
+    if isAtEnd || nextIs("if") { return try literalAnswer(.replica(replica)) }
+    if consume("has") { return .votes(replica, try voteKind(), try positiveSequence()) }
+    if consume("lacks") { return .missingVotes(replica, try voteKind(), try positiveSequence()) }
+    if consume("request") { return .digest(replica, try positiveSequence()) }
     if nextIs("o") {
       skip()
       return .proposals(replica)
@@ -64,14 +67,16 @@ extension Parser {
   }
 
   /// Wraps a literal answer, and parses its optional `if` condition.
-  private mutating func stated(_ fact: AnswerValue) throws(LanguageError) -> AnswerExpression {
-    .stated(fact, given: take("if") ? try condition() : nil)
+  private mutating func literalAnswer(_ value: AnswerValue) throws(LanguageError)
+    -> AnswerExpression
+  {
+    .literal(value, given: consume("if") ? try condition() : nil)
   }
 
   /// Parses the message pattern after `copies`, such as `PREPARE`, `PREPARE v0 n1` or `PREPARE
   /// R1>R2`.
   private mutating func copies() throws(LanguageError) -> LinkPattern {
-    guard case .sent(let pattern, .atLeast, 1) = try sent(nil) else {
+    guard case .sent(let pattern, .atLeast, 1) = try sentCondition(nil) else {
       throw unexpected("the end of the line")
     }
     return pattern
@@ -101,20 +106,20 @@ extension AnswerExpression {
     case .copies(let pattern): "copies \(pattern.text)"
     case .votes(let replica, let kind, let n):
       "\(replica) has \(kind.rawValue) \(n.number)"
-    case .lack(let replica, let kind, let n):
+    case .missingVotes(let replica, let kind, let n):
       "\(replica) lacks \(kind.rawValue) \(n.number)"
     case .digest(let replica, let n): "\(replica) request \(n.number)"
     case .proposals(let replica): "\(replica) O"
     case .size(let size): size.rawValue
-    case .stated(let fact, let condition):
-      fact.statement + (condition.map { " if \($0.text)" } ?? "")
+    case .literal(let value, let condition):
+      value.literalText + (condition.map { " if \($0.text)" } ?? "")
     }
   }
 }
 
 extension AnswerValue {
   /// The value as a literal in a scenario's `answer` line.
-  fileprivate var statement: String {
+  fileprivate var literalText: String {
     switch self {
     case .rule(let rule): "rule \(rule.name)"
     case .word(let text): quoted(text)

@@ -18,7 +18,7 @@ extension Parser {
     case "show": return .show(try tabSelection())
     case "focus": return .focus(try replica())
     case "big": return .big(try onOrOff())
-    case "point": return .point(take("off") ? nil : try pointer())
+    case "point": return .point(consume("off") ? nil : try highlightTarget())
     case "speaker": return .presenterNote(try narration())
     case "ask": return .ask(try narration())
     case "choice": return .choice(try choice())
@@ -29,7 +29,7 @@ extension Parser {
     case "task": return .task(try narration())
     case "when":
       let condition = try condition()
-      guard take("say") else {
+      guard consume("say") else {
         throw unexpected("`say` with a quoted text, `and` or `or`", among: ["say"])
       }
       return .when(condition, try narration())
@@ -37,7 +37,7 @@ extension Parser {
       let text: String? = next?.kind == .quoted ? try narration() : nil
       return .until(try condition(), text: text)
     case "goal", "keep": return .goal(try goal(isKept: word == "keep"))
-    case "allow": return .allow(try allowed())
+    case "allow": return .allow(try allowedCommands())
     case "limit": return .limit(try limit())
     case "hint": return .hint(try narration())
     default: return .solution(try command())
@@ -47,13 +47,13 @@ extension Parser {
   /// Parses the arguments of `choice`, such as `"R1 leads" if R1 view 1 because "…"`.
   private mutating func choice() throws(LanguageError) -> LessonLine.Choice {
     let text = try narration()
-    var mark: LessonLine.Choice.Mark?
-    if take("right") {
-      mark = .right
-    } else if take("if") {
-      mark = .given(try condition())
+    var correctness: LessonLine.Choice.Correctness?
+    if consume("right") {
+      correctness = .right
+    } else if consume("if") {
+      correctness = .given(try condition())
     }
-    return LessonLine.Choice(text, mark, because: take("because") ? try narration() : nil)
+    return LessonLine.Choice(text, correctness, because: consume("because") ? try narration() : nil)
   }
 
   /// Parses a goal's optional points, optional text and condition, as in `2 "Alice has her answer"
@@ -61,9 +61,9 @@ extension Parser {
   private mutating func goal(isKept: Bool) throws(LanguageError) -> LessonLine.Goal {
     var points = 1
     if let token = next, token.kind == .word, let number = naturalNumber(token.text) {
-      guard (1...Self.mostPoints).contains(number) else {
+      guard (1...Self.maxPoints).contains(number) else {
         throw parseError(
-          "a goal cannot be worth \(number) points", at: token, "1 to \(Self.mostPoints)")
+          "a goal cannot be worth \(number) points", at: token, "1 to \(Self.maxPoints)")
       }
       points = number
       skip()
@@ -73,18 +73,18 @@ extension Parser {
   }
 
   /// The maximum number of points for one goal.
-  private static let mostPoints = 1_000
+  private static let maxPoints = 1_000
 
-  private mutating func allowed() throws(LanguageError) -> [String] {
+  private mutating func allowedCommands() throws(LanguageError) -> [String] {
     var words: [String] = []
     repeat {
       let token = try word("a command name", among: commandWords)
       let word = token.text.lowercased()
       guard commandWords.contains(word) else {
         throw parseError(
-          "unknown command \(token.shown)", at: token, "a command name",
+          "unknown command \(token.quotedExcerpt)", at: token, "a command name",
           among: commandWords
-        ).marked(.unknownCommand)
+        ).withKind(.unknownCommand)
       }
       if !words.contains(word) { words.append(word) }
     } while !isAtEnd
@@ -97,8 +97,8 @@ extension Parser {
     guard let token = next, token.kind == .word else { throw unexpected(expected) }
     guard let number = naturalNumber(token.text) else { return .time(try duration()) }
     skip()
-    if take("commands") || take("command") { return .commands(number) }
-    if take("faults") || take("fault") { return .faults(number) }
+    if consume("commands") || consume("command") { return .commands(number) }
+    if consume("faults") || consume("fault") { return .faults(number) }
     throw unexpected("commands or faults", among: ["commands", "faults"])
   }
 }

@@ -3,7 +3,7 @@ package import Simulation
 
 /// The tab that a lesson shows, and what is selected in it.
 package enum TabSelection: Hashable, Sendable {
-  case cluster, network, diagram, ladder, timeline, beside
+  case cluster, network, diagram, ladder, timeline, compare
   /// `quorums 2`: the Quorums tab, showing the votes for this sequence number.
   case quorums(SequenceNumber?)
   /// `view-change 1`: the change to this view.
@@ -23,14 +23,16 @@ extension TabSelection {
 
   /// The selection in scenario syntax, without the keyword `show`.
   package var text: String {
-    func words(_ page: String, _ part: String?) -> String { part.map { "\(page) \($0)" } ?? page }
+    func words(_ tab: String, _ argument: String?) -> String {
+      argument.map { "\(tab) \($0)" } ?? tab
+    }
     return switch self {
     case .cluster: "cluster"
     case .network: "network"
     case .diagram: "diagram"
     case .ladder: "ladder"
     case .timeline: "timeline"
-    case .beside: "beside"
+    case .compare: "beside"
     case .quorums(let n): words("quorums", n.map { "\($0.number)" })
     case .viewChange(let view): words("view-change", view.map(\.name))
     case .message(let message): words("message", message?.text)
@@ -44,7 +46,7 @@ package enum HighlightTarget: Hashable, Sendable {
   /// A replica, written as `R1`.
   case replica(ReplicaID)
   /// A phase of a sequence number at a replica, written as `R1 prepared 1`.
-  case cell(ReplicaID, Milestone, SequenceNumber)
+  case milestone(ReplicaID, Milestone, SequenceNumber)
   /// A timer, written as `R1 timer view-change`.
   case timer(Principal, TimerName)
   /// A message in flight, written as `PREPARE R2>R3 v0 n1` or `#31`.
@@ -58,7 +60,7 @@ extension HighlightTarget {
   package var text: String {
     switch self {
     case .replica(let replica): "\(replica)"
-    case .cell(let replica, let milestone, let n): "\(replica) \(milestone.word) \(n.number)"
+    case .milestone(let replica, let milestone, let n): "\(replica) \(milestone.name) \(n.number)"
     case .timer(let owner, let timer): "\(owner) timer \(timer.word)"
     case .message(let message): message.text
     case .rule(let rule): "rule \(rule.name)"
@@ -77,29 +79,30 @@ extension Parser {
     case "diagram": return .diagram
     case "ladder": return .ladder
     case "timeline": return .timeline
-    case "compare", "beside": return .beside
+    case "compare", "beside": return .compare
     case "quorums": return .quorums(isAtEnd ? nil : try sequence())
     case "view-change": return .viewChange(isAtEnd ? nil : try view())
     case "message": return .message(isAtEnd ? nil : try messageReference())
     case "rules": return .rules(isAtEnd ? nil : try rule())
     default:
       throw parseError(
-        "there is no tab \(token.shown)", at: token, expected, among: TabSelection.words)
+        "there is no tab \(token.quotedExcerpt)", at: token, expected, among: TabSelection.words)
     }
   }
 
   /// Parses the arguments of `point`.
-  mutating func pointer() throws(LanguageError) -> HighlightTarget {
-    if take("rule") { return .rule(try rule()) }
+  mutating func highlightTarget() throws(LanguageError) -> HighlightTarget {
+    if consume("rule") { return .rule(try rule()) }
     guard let token = next, token.kind == .word else {
       throw unexpected("a replica, a message, a timer or a rule to point at")
     }
     if token.text.hasPrefix("#") || nextIsKind { return .message(try messageReference()) }
     let owner = try principal()
-    if take("timer") { return .timer(owner, try timer()) }
+    if consume("timer") { return .timer(owner, try timer()) }
     guard case .replica(let replica) = owner else {
       throw unexpected("timer retry", among: ["timer"])
     }
-    return isAtEnd ? .replica(replica) : .cell(replica, try milestone(), try place())
+    return isAtEnd
+      ? .replica(replica) : .milestone(replica, try milestone(), try positiveSequence())
   }
 }

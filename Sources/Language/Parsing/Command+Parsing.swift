@@ -3,7 +3,7 @@ package import Simulation
 extension Command {
   /// Parses one command from the prompt or from a scenario file.
   package init(parsing text: String, in vocabulary: Vocabulary) throws(LanguageError) {
-    self = try Parser(text, in: vocabulary).whole { parser throws(LanguageError) in
+    self = try Parser(text, in: vocabulary).parseLine { parser throws(LanguageError) in
       try parser.command()
     }
   }
@@ -12,7 +12,7 @@ extension Command {
 extension Condition {
   /// Reads one condition.
   package init(parsing text: String, in vocabulary: Vocabulary) throws(LanguageError) {
-    self = try Parser(text, in: vocabulary).whole { parser throws(LanguageError) in
+    self = try Parser(text, in: vocabulary).parseLine { parser throws(LanguageError) in
       try parser.condition()
     }
   }
@@ -21,7 +21,7 @@ extension Condition {
 extension MessageReference {
   /// Reads a message's name: `#31` or `PREPARE R2>R3 v0 n1`.
   package init(parsing text: String, in vocabulary: Vocabulary) throws(LanguageError) {
-    self = try Parser(text, in: vocabulary).whole { parser throws(LanguageError) in
+    self = try Parser(text, in: vocabulary).parseLine { parser throws(LanguageError) in
       try parser.messageReference()
     }
   }

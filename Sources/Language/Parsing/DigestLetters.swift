@@ -10,14 +10,14 @@ package enum DigestLetters {
   ]
 
   /// The maximum length of a digest name; longer words are rejected.
-  static let longest = 4
+  static let maxLength = 4
 
-  private static let skipped = reserved.compactMap(code).sorted()
+  private static let reservedCodes = reserved.compactMap(code).sorted()
 
   /// The name of the digest with this index, counted from zero.
   package static func name(of index: Int) -> String {
     var code = max(0, min(index, Int.max / 2))
-    for gap in skipped where gap <= code { code += 1 }
+    for gap in reservedCodes where gap <= code { code += 1 }
     var bytes: [UInt8] = []
     var rest = code + 1
     while rest > 0 {
@@ -30,11 +30,11 @@ package enum DigestLetters {
 
   /// The index of the digest with this name, or nil if the word names none.
   package static func index(of word: String) -> Int? {
-    let small = word.lowercased()
-    guard word == small || word == word.uppercased(), !reserved.contains(small),
-      word.unicodeScalars.count <= longest, let code = code(small)
+    let lowercased = word.lowercased()
+    guard word == lowercased || word == word.uppercased(), !reserved.contains(lowercased),
+      word.unicodeScalars.count <= maxLength, let code = code(lowercased)
     else { return nil }
-    return code - skipped.count { $0 < code }
+    return code - reservedCodes.count { $0 < code }
   }
 
   /// Returns the word's index in the sequence a, b, …, z, aa, ab, …, including reserved words; nil

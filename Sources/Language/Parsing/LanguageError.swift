@@ -17,7 +17,7 @@ package struct LanguageError: Error, Hashable, Sendable, CustomStringConvertible
   /// The errors for which the prompt has advice.
   package enum Kind: Sendable { case unknownCommand, unknownNode, other }
 
-  package func marked(_ kind: Kind) -> LanguageError {
+  package func withKind(_ kind: Kind) -> LanguageError {
     var error: LanguageError = self
     error.kind = kind
     return error
@@ -50,37 +50,41 @@ package struct LanguageError: Error, Hashable, Sendable, CustomStringConvertible
 
 /// Returns the case-insensitive edit distance of two words, counting a swap of adjacent letters as
 /// one edit.
-func editDistance(_ one: String, _ other: String) -> Int {
-  let a = Array(one.lowercased().unicodeScalars)
-  let b = Array(other.lowercased().unicodeScalars)
-  var before: [Int] = []
-  var above = Array(0...b.count)
+func editDistance(_ first: String, _ second: String) -> Int {
+  let a = Array(first.lowercased().unicodeScalars)
+  let b = Array(second.lowercased().unicodeScalars)
+  var twoRowsAbove: [Int] = []
+  var rowAbove = Array(0...b.count)
   for i in a.indices {
     var row = [i + 1]
     for j in b.indices {
-      var least = min(row[j] + 1, above[j + 1] + 1, above[j] + (a[i] == b[j] ? 0 : 1))
-      if i > 0, j > 0, a[i] == b[j - 1], a[i - 1] == b[j] { least = min(least, before[j - 1] + 1) }
-      row.append(least)
+      var cost = min(row[j] + 1, rowAbove[j + 1] + 1, rowAbove[j] + (a[i] == b[j] ? 0 : 1))
+      if i > 0, j > 0, a[i] == b[j - 1], a[i - 1] == b[j] {
+        cost = min(cost, twoRowsAbove[j - 1] + 1)
+      }
+      row.append(cost)
     }
-    before = above
-    above = row
+    twoRowsAbove = rowAbove
+    rowAbove = row
   }
-  return above[b.count]
+  return rowAbove[b.count]
 }
 
 /// Returns the first of the words closest in spelling to `misspelling`; nil if none is close.
 ///
 /// An identical word is never suggested, because it was invalid in this position.
-package func nearestWord(to wrong: String, among words: [String]) -> String? {
-  guard wrong.unicodeScalars.count <= 40 else { return nil }
+package func nearestWord(to misspelling: String, among words: [String]) -> String? {
+  guard misspelling.unicodeScalars.count <= 40 else { return nil }
   // A punctuation mark is one edit away from every one-letter word, but resembles none of them.
-  if wrong.count == 1, wrong.allSatisfy({ !$0.isLetter && !$0.isNumber }) { return nil }
+  if misspelling.count == 1, misspelling.allSatisfy({ !$0.isLetter && !$0.isNumber }) { return nil }
   var best: (word: String, distance: Int)?
   for word in words {
-    let allowed = max(1, min(3, word.unicodeScalars.count / 3))
-    guard abs(word.unicodeScalars.count - wrong.unicodeScalars.count) <= allowed else { continue }
-    let distance = editDistance(wrong, word)
-    if distance > 0, distance <= allowed, distance < best?.distance ?? .max {
+    let maxDistance = max(1, min(3, word.unicodeScalars.count / 3))
+    guard abs(word.unicodeScalars.count - misspelling.unicodeScalars.count) <= maxDistance else {
+      continue
+    }
+    let distance = editDistance(misspelling, word)
+    if distance > 0, distance <= maxDistance, distance < best?.distance ?? .max {
       best = (word, distance)
     }
   }

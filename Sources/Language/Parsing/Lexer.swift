@@ -18,22 +18,22 @@ struct Lexer {
   /// Whether the line contains a comment.
   private(set) var hasComment: Bool
   /// The number of combining marks on the most recent letter.
-  private var marks = 0
+  private var combiningMarkCount = 0
 
   /// The maximum number of combining marks on one letter, from Unicode's stream-safe text format.
   ///
   /// No language needs a third as many, and string comparison takes time quadratic in their number.
-  private static let mostMarks = 30
+  private static let maxCombiningMarks = 30
 
   init(_ text: String, line: Int, firstColumn: Int = 1, isLiteral: Bool = false) {
-    let all: Substring.UnicodeScalarView = text[...].unicodeScalars
-    let command: Substring.UnicodeScalarView = isLiteral ? all : Typography.command(in: text)
+    let allScalars: Substring.UnicodeScalarView = text[...].unicodeScalars
+    let command: Substring.UnicodeScalarView = isLiteral ? allScalars : Typography.command(in: text)
     scalars = Array(command)
     self.line = line
     self.isLiteral = isLiteral
-    self.firstColumn = firstColumn + all[..<command.startIndex].count
+    self.firstColumn = firstColumn + allScalars[..<command.startIndex].count
     // A Markdown code fence counts as a comment, because saving the file again would drop it too.
-    hasComment = command.isEmpty && all.contains { $0 == "`" || $0 == "~" }
+    hasComment = command.isEmpty && allScalars.contains { $0 == "`" || $0 == "~" }
   }
 
   /// The column after the last scalar.
@@ -55,9 +55,9 @@ struct Lexer {
         throw unprintable(scalar)
       } else if isQuote(scalar) || (scalar == "‘" && closingSingleQuote != nil) {
         tokens.append(try quoted())
-      } else if let arrow = arrow {
+      } else if let length = arrowLength {
         tokens.append(Token(kind: .sign, text: scalar == "<" ? "<>" : ">", column: column))
-        index += arrow
+        index += length
       } else if isSign(scalar) {
         tokens.append(sign(scalar))
       } else {
@@ -76,13 +76,13 @@ struct Lexer {
   /// The length of the `->` or `<->` at the current position; nil if there is none.
   ///
   /// No other syntax has a dash before `>`, so an arrow is unambiguous.
-  private var arrow: Int? {
+  private var arrowLength: Int? {
     var end: Int = scalars[index] == "<" ? index + 1 : index
-    let shaft: Int = end
-    while end < min(scalars.count, shaft + 3), "-–—".unicodeScalars.contains(scalars[end]) {
+    let firstDash: Int = end
+    while end < min(scalars.count, firstDash + 3), "-–—".unicodeScalars.contains(scalars[end]) {
       end += 1
     }
-    return end > shaft && end < scalars.count && scalars[end] == ">" ? end + 1 - index : nil
+    return end > firstDash && end < scalars.count && scalars[end] == ">" ? end + 1 - index : nil
   }
 
   private mutating func sign(_ scalar: Unicode.Scalar) -> Token {
@@ -101,7 +101,7 @@ struct Lexer {
     while index < scalars.count {
       let scalar = scalars[index]
       if isBlank(scalar) || Self.isControl(scalar) || isQuote(scalar) || isSign(scalar) { break }
-      if scalar == "-" || scalar.value > 0x7f, arrow != nil { break }
+      if scalar == "-" || scalar.value > 0x7f, arrowLength != nil { break }
       try append(scalar, to: &bytes, at: column)
       index += 1
     }
@@ -120,12 +120,12 @@ struct Lexer {
       var scalar = scalars[index]
       if Self.isControl(scalar) { throw unprintable(scalar) }
       if !isStraight, scalar != "\t", isBlank(scalar) { scalar = " " }
-      let place = column
+      let scalarColumn = column
       index += 1
       if index - 1 == end {
         return Token(kind: .quoted, text: String(decoding: bytes, as: UTF8.self), column: start)
       }
-      try append(scalar == "\\" ? try escaped() : scalar, to: &bytes, at: place)
+      try append(scalar == "\\" ? try escaped() : scalar, to: &bytes, at: scalarColumn)
     }
     throw parseError("this quotation mark is never closed", "a closing \"", at: start)
   }
@@ -138,22 +138,22 @@ struct Lexer {
     let opening: Unicode.Scalar = scalars[index]
     var otherKind: Int?
     var depth: Int = 0
-    var place: Int = index + 1
-    while place < scalars.count {
-      let scalar: Unicode.Scalar = scalars[place]
+    var position: Int = index + 1
+    while position < scalars.count {
+      let scalar: Unicode.Scalar = scalars[position]
       if scalar == "\\" {
-        place += 1
+        position += 1
       } else if isQuote(scalar) {
         if (scalar == "\"") != (opening == "\"") {
-          otherKind = otherKind ?? place
-        } else if opening == "“", scalar == "“", !endsWord(place) {
+          otherKind = otherKind ?? position
+        } else if opening == "“", scalar == "“", !endsWord(position) {
           depth += 1
         } else {
-          if depth == 0 { return place }
+          if depth == 0 { return position }
           depth -= 1
         }
       }
-      place += 1
+      position += 1
     }
     return otherKind.flatMap { endsWord($0) ? $0 : nil }
   }
@@ -167,8 +167,8 @@ struct Lexer {
     return (index + 1..<end).first { scalars[$0] == "’" && endsWord($0) }
   }
 
-  private func endsWord(_ place: Int) -> Bool {
-    place + 1 == scalars.count || isBlank(scalars[place + 1]) || scalars[place + 1] == ")"
+  private func endsWord(_ position: Int) -> Bool {
+    position + 1 == scalars.count || isBlank(scalars[position + 1]) || scalars[position + 1] == ")"
   }
 
   private mutating func append(
@@ -176,10 +176,10 @@ struct Lexer {
   ) throws(LanguageError) {
     let isMark =
       scalar.value >= 0x300 && scalar.properties.canonicalCombiningClass != .notReordered
-    marks = isMark ? marks + 1 : 0
-    if marks > Self.mostMarks {
+    combiningMarkCount = isMark ? combiningMarkCount + 1 : 0
+    if combiningMarkCount > Self.maxCombiningMarks {
       throw parseError(
-        "a letter has too many combining marks", "at most \(Self.mostMarks) on one letter",
+        "a letter has too many combining marks", "at most \(Self.maxCombiningMarks) on one letter",
         at: column)
     }
     if scalar.isASCII { bytes.append(UInt8(ascii: scalar)) } else { bytes += scalar.utf8 }
@@ -196,13 +196,13 @@ struct Lexer {
     case "\"", "\\": return scalar
     case "n": return "\n"
     case "t": return "\t"
-    case "u": return try numbered(from: start)
+    case "u": return try unicodeEscape(from: start)
     default: throw parseError("unknown escape sequence \\\(scalar)", Self.escapes, at: start)
     }
   }
 
   /// Parses the hexadecimal code point of an escape such as `\u{1f}`.
-  private mutating func numbered(from start: Int) throws(LanguageError) -> Unicode.Scalar {
+  private mutating func unicodeEscape(from start: Int) throws(LanguageError) -> Unicode.Scalar {
     var digits = ""
     if index < scalars.count, scalars[index] == "{" {
       index += 1

@@ -1,16 +1,16 @@
 internal import PBFT
 
 /// The keywords that end a simple condition, and so must be quoted when used as a value.
-let wordsOfSentences: Set<String> = ["and", "or", "within", "because", "say"]
+let conditionTerminators: Set<String> = ["and", "or", "within", "because", "say"]
 
 /// Returns the text unchanged if it is one plain word and does not end a condition; otherwise
 /// returns it quoted.
-package func written(_ text: String) -> String {
-  let plain = text.unicodeScalars.allSatisfy { scalar in
+package func quotedIfNeeded(_ text: String) -> String {
+  let isPlain = text.unicodeScalars.allSatisfy { scalar in
     ("a"..."z").contains(scalar) || ("A"..."Z").contains(scalar) || ("0"..."9").contains(scalar)
       || scalar == "_" || scalar == "." || scalar == "-"
   }
-  return plain && !text.isEmpty && !wordsOfSentences.contains(text.lowercased())
+  return isPlain && !text.isEmpty && !conditionTerminators.contains(text.lowercased())
     ? text : quoted(text)
 }
 
@@ -40,7 +40,7 @@ package func quoted(_ text: String) -> String {
 /// Parses and prints times such as `2s`, `1.5s`, `500ms` and `800us`; it also parses minutes, `5m`.
 package enum TimeLiteral {
   /// The longest time that the language accepts, in microseconds.
-  static let longest = 1_000_000_000_000
+  static let maxMicroseconds = 1_000_000_000_000
 
   private static let units = [
     (name: "us", size: 1), (name: "ms", size: 1_000), (name: "s", size: 1_000_000),
@@ -55,15 +55,16 @@ package enum TimeLiteral {
       ? (name: "s", size: 1_000_000 as UInt, places: 6)
       : magnitude >= 1_000 ? (name: "ms", size: 1_000, places: 3) : (name: "us", size: 1, places: 0)
     let sign = microseconds < 0 ? "-" : ""
-    let rest = fraction(Int(magnitude % unit.size), places: unit.places, atLeast: 0)
-    return sign + String(magnitude / unit.size) + (rest.isEmpty ? "" : "." + rest) + unit.name
+    let decimals = fraction(Int(magnitude % unit.size), places: unit.places, atLeast: 0)
+    return sign + String(magnitude / unit.size) + (decimals.isEmpty ? "" : "." + decimals)
+      + unit.name
   }
 
   /// Formats `number` as `places` decimal digits, then removes trailing zeros down to
   /// `minimumDigits`.
-  package static func fraction(_ number: Int, places: Int, atLeast least: Int) -> String {
+  package static func fraction(_ number: Int, places: Int, atLeast minimumDigits: Int) -> String {
     var digits = (number == 0 ? "" : String(number)).leftPadded(places, with: "0")
-    while digits.count > least, digits.hasSuffix("0") { digits.removeLast() }
+    while digits.count > minimumDigits, digits.hasSuffix("0") { digits.removeLast() }
     return digits
   }
 
@@ -74,15 +75,15 @@ package enum TimeLiteral {
       let name = unit.name
       guard word.hasSuffix(name) else { continue }
       let parts = word.dropLast(name.count).split(separator: ".", omittingEmptySubsequences: false)
-      guard let first = parts.first, parts.count <= 2, let whole = amount(first),
-        whole <= longest / unit.size
+      guard let first = parts.first, parts.count <= 2, let integerPart = amount(first),
+        integerPart <= maxMicroseconds / unit.size
       else { return nil }
-      var total = whole * unit.size
+      var total = integerPart * unit.size
       if parts.count == 2 {
         guard let part = fractionValue(parts[1], unit: unit.size) else { return nil }
         total += part
       }
-      return total <= longest ? total : nil
+      return total <= maxMicroseconds ? total : nil
     }
     return nil
   }

@@ -4,13 +4,13 @@ internal import Simulation
 extension Parser {
   /// Parses the arguments of `alter`, such as `#31 view 3`, `COMMIT R0>R1 v0 n1 drop` or `NEW-VIEW
   /// R1>R2 O 1 digest B`.
-  mutating func alteration() throws(LanguageError) -> Command {
-    let reference = try messageReference(isTight: true)
-    return .alter(reference, try alterationItself())
+  mutating func alterCommand() throws(LanguageError) -> Command {
+    let reference = try messageReference(compactFiltersOnly: true)
+    return .alter(reference, try messageAlteration())
   }
 
-  private mutating func alterationItself() throws(LanguageError) -> Alteration {
-    let words = Alteration.words
+  private mutating func messageAlteration() throws(LanguageError) -> Alteration {
+    let words = Alteration.keywords
     let expected = "an alteration: \(words.joined(separator: ", "))"
     let token = try word(expected, among: words)
     if let set = ViewChangeSet(rawValue: token.text.uppercased()) {
@@ -18,24 +18,26 @@ extension Parser {
     }
     switch token.text.lowercased() {
     case "result":
-      return .result(try text("a result, such as LIE", longest: KeyValueStore.longestValue))
+      return .result(try text("a result, such as LIE", longest: KeyValueStore.maxValueLength))
     case "repeat": return .repeated(after: try duration())
     case "stale": return .stale
     case "corrupt": return .corrupt
     default:
       if let common = try commonAlteration(token) { return common }
-      throw parseError("\(token.shown) is not an alteration", at: token, expected, among: words)
+      throw parseError(
+        "\(token.quotedExcerpt) is not an alteration", at: token, expected, among: words)
     }
   }
 
   /// Parses an alteration of one entry in the set C, P, V or O of a view-change message.
   private mutating func alterationOfEntry() throws(LanguageError) -> Alteration {
-    let words = Alteration.entryWords
+    let words = Alteration.entryKeywords
     let expected = "an alteration of the entry: \(words.joined(separator: ", "))"
     let token = try word(expected, among: words)
     if let common = try commonAlteration(token) { return common }
     throw parseError(
-      "\(token.shown) is not an alteration of a set entry", at: token, expected, among: words)
+      "\(token.quotedExcerpt) is not an alteration of a set entry", at: token, expected,
+      among: words)
   }
 
   /// Parses an alteration that applies both to messages and to set entries; nil if the token names
@@ -53,6 +55,6 @@ extension Parser {
 
   /// Parses an entry of a view-change set: a sequence number for P and O, or a replica for C and V.
   mutating func entry(of set: ViewChangeSet) throws(LanguageError) -> ViewChangeSet.Entry {
-    set.isNumbered ? .number(try sequence()) : .replica(try replica())
+    set.isKeyedBySequence ? .number(try sequence()) : .replica(try replica())
   }
 }

@@ -17,21 +17,21 @@ extension Parser {
     switch token.text.lowercased() {
     case "step": return .step
     case "run": return try run()
-    case "deliver": return try copies(.deliver)
-    case "drop": return try copies(.drop)
+    case "deliver": return try messageCommand(.deliver)
+    case "drop": return try messageCommand(.drop)
     case "duplicate": return try duplication()
     case "hold": return try hold()
-    case "release": return try copies(.release)
-    case "alter": return try ifAny(try alteration())
+    case "release": return try messageCommand(.release)
+    case "alter": return try ifAny(try alterCommand())
     case "request": return .request(try client(), try operation())
-    case "load": return .load(every: take("off") ? nil : try positiveDuration())
+    case "load": return .load(every: consume("off") ? nil : try positiveDuration())
     case "crash": return .crash(try replica())
     case "restart":
       let replica = try replica()
-      return take("amnesia") ? .restartEmpty(replica) : .restart(replica)
+      return consume("amnesia") ? .restartEmpty(replica) : .restart(replica)
     case "corrupt": return .corruptState(try replica())
     case "fire": return .fire(try principal(), try timer())
-    case "timers": return .spreadTimers(by: try timersApart())
+    case "timers": return .spreadTimers(by: try timerSpread())
     case "delay": return .delay(try traffic(), by: try duration())
     case "jitter": return .jitter(try traffic(), upTo: try duration())
     case "cut": return .cut(try traffic())
@@ -40,10 +40,10 @@ extension Parser {
     case "timeout": return .timeout(try replica(), try duration())
     case "partition": return try partition()
     case "rule":
-      let named = next
+      let ruleToken = next
       let rule = try rule()
       let isOn = try onOrOff()
-      if let named, !isOn { try checkMayBeOff(rule, in: vocabulary.protocol, at: named) }
+      if let ruleToken, !isOn { try checkMayBeOff(rule, in: vocabulary.protocol, at: ruleToken) }
       return .rule(rule, isOn: isOn)
     case "silence": return .silence(try replica())
     case "equivocate": return .equivocate(try replica(), try equivocation())
@@ -62,30 +62,32 @@ extension Parser {
       let protocols = try protocols()
       return .among(
         protocols,
-        try reading(among: protocols) { parser throws(LanguageError) in try parser.command() })
+        try withVocabulary(of: protocols) { parser throws(LanguageError) in try parser.command() })
     default:
-      throw parseError("unknown command \(token.shown)", at: token, expected, among: commandWords)
-        .marked(.unknownCommand)
+      throw parseError(
+        "unknown command \(token.quotedExcerpt)", at: token, expected, among: commandWords
+      )
+      .withKind(.unknownCommand)
     }
   }
 
   private mutating func run() throws(LanguageError) -> Command {
-    guard take("until") else {
+    guard consume("until") else {
       if let next, next.kind == .word, next.text.first?.isNumber != true {
         throw unexpected("a time such as 500ms, or until and a condition", among: ["until"])
       }
       return .run(try duration())
     }
     let condition = try condition()
-    return .runUntil(condition, within: take("within") ? try duration() : nil)
+    return .runUntil(condition, within: consume("within") ? try duration() : nil)
   }
 
   /// Parses the arguments of `hold`: `#31` or `COMMIT R1>R2` holds one message, and `R1>R2` or
   /// `every COMMIT R1>R2` holds all future matches.
   private mutating func hold() throws(LanguageError) -> Command {
-    if take("every") { return .holdLink(try traffic()) }
+    if consume("every") { return .holdLink(try traffic()) }
     if let next, next.kind == .word, second?.kind != .sign || nextIsKind {
-      return try copies(.hold)
+      return try messageCommand(.hold)
     }
     return .holdLink(try traffic())
   }
@@ -110,15 +112,15 @@ extension Parser {
 
   /// Parses the arguments of `timers` (`tie`, `spread` or `spread 250ms`) as the interval between
   /// expiries.
-  private mutating func timersApart() throws(LanguageError) -> Duration {
-    if take("tie") { return .seconds(0) }
-    guard take("spread") else { throw unexpected("tie or spread", among: ["tie", "spread"]) }
-    return isAtEnd ? World.ordinarySpread : try duration()
+  private mutating func timerSpread() throws(LanguageError) -> Duration {
+    if consume("tie") { return .seconds(0) }
+    guard consume("spread") else { throw unexpected("tie or spread", among: ["tie", "spread"]) }
+    return isAtEnd ? World.defaultTimerGap : try duration()
   }
 
   package mutating func onOrOff() throws(LanguageError) -> Bool {
-    if take("on") { return true }
-    if take("off") { return false }
+    if consume("on") { return true }
+    if consume("off") { return false }
     throw unexpected("off or on", among: ["off", "on"])
   }
 
@@ -133,28 +135,28 @@ extension Parser {
     _ name: String, withBridges hasBridges: Bool = false
   ) throws(LanguageError) -> [[Principal]] {
     var groups: [[Principal]] = []
-    var named: Set<Principal> = []
+    var listedNodes: Set<Principal> = []
     repeat {
       var group: [Principal] = []
       repeat {
         let token = next
-        let principal = try principal(after: named)
+        let principal = try principal(after: listedNodes)
         let isClient = if case .client = principal { true } else { false }
-        let mayComeAgain = hasBridges && isClient && !group.contains(principal)
-        if let token, !named.insert(principal).inserted, !mayComeAgain {
+        let mayRepeat = hasBridges && isClient && !group.contains(principal)
+        if let token, !listedNodes.insert(principal).inserted, !mayRepeat {
           throw parseError("\(principal) appears twice in \(name)", at: token)
         }
         group.append(principal)
       } while !isAtEnd && !nextIs(sign: "|")
       groups.append(group)
-    } while take(sign: "|")
+    } while consume(sign: "|")
     if groups.count < 2 { throw unexpected("| and another group") }
     return groups
   }
 
   /// Parses the arguments of `equivocate`, such as `alice/1>R1,R2 bob/1>R3 votes` or `with R0`.
   private mutating func equivocation() throws(LanguageError) -> Equivocation {
-    if take("with") { return Equivocation(with: try replica()) }
+    if consume("with") { return Equivocation(with: try replica()) }
     var shares: [Equivocation.Share] = []
     while let token = next, !nextIs("votes") {
       guard token.kind == .word, token.text.contains("/") else {
@@ -162,11 +164,11 @@ extension Parser {
           "a request and its recipients, such as alice/1>R1,R2, or votes", among: ["votes"])
       }
       let request = try requestName()
-      try need(sign: ">", "> and replicas, as in alice/1>R1,R2")
+      try expect(sign: ">", "> and replicas, as in alice/1>R1,R2")
       var replicas = [try replica()]
-      while take(sign: ",") { replicas.append(try replica()) }
+      while consume(sign: ",") { replicas.append(try replica()) }
       shares.append(Equivocation.Share(request, replicas))
     }
-    return Equivocation(shares: shares, votes: take("votes"))
+    return Equivocation(shares: shares, votes: consume("votes"))
   }
 }

@@ -10,7 +10,7 @@ private let predicateWords =
   ] + ViewChangeSet.allCases.map(\.rawValue)
 
 /// The words that may follow a replica's name.
-private let wordsOfReplicas = predicateWords + ["crashed", "faulty", "timer"]
+private let wordsAfterReplica = predicateWords + ["crashed", "faulty", "timer"]
 
 /// The words with which a condition may begin.
 private let conditionWords = predicateWords + ["violated", "idle", "time", "not", "in"]
@@ -25,7 +25,7 @@ private let conditionExpected = "a condition such as R2 prepared 1, view 1 or al
 
 extension Parser {
   /// The maximum number of operators and parentheses in one condition.
-  static let mostOperators = 100
+  static let maxOperators = 100
 
   /// Parses a condition such as `A or B`, optionally limited to some protocols, as in `in vr A or
   /// B`.
@@ -35,7 +35,8 @@ extension Parser {
       let protocols = try protocols()
       return .among(
         protocols,
-        try reading(among: protocols) { parser throws(LanguageError) in try parser.condition() })
+        try withVocabulary(of: protocols) { parser throws(LanguageError) in try parser.condition() }
+      )
     }
     var condition = try conjunction()
     while nextIs("or") {
@@ -64,38 +65,38 @@ extension Parser {
     if nextIs(sign: "(") {
       try countOperator()
       let inner = try condition()
-      try need(sign: ")", "`and`, `or` or a closing )")
+      try expect(sign: ")", "`and`, `or` or a closing )")
       return inner
     }
-    return try sentence()
+    return try simpleCondition()
   }
 
   /// Consumes an operator, and throws if the condition has too many.
   private mutating func countOperator() throws(LanguageError) {
-    operators += 1
-    if operators > Self.mostOperators, let next {
+    operatorCount += 1
+    if operatorCount > Self.maxOperators, let next {
       throw parseError(
-        "this condition is too long", at: next, "at most \(Self.mostOperators) operators")
+        "this condition is too long", at: next, "at most \(Self.maxOperators) operators")
     }
     skip()
   }
 
-  private mutating func sentence() throws(LanguageError) -> Condition {
+  private mutating func simpleCondition() throws(LanguageError) -> Condition {
     guard let token = next, token.kind == .word else {
       throw unexpected(conditionExpected, among: conditionWords)
     }
-    if token.text.contains("/") { return try accepted() }
-    if let client = vocabulary.client(named: token.text) { return try sentence(of: client) }
+    if token.text.contains("/") { return try acceptedCondition() }
+    if let client = vocabulary.client(named: token.text) { return try simpleCondition(of: client) }
     guard vocabulary.looksLikeReplica(token.text) else { return try predicate(of: nil) }
-    return try sentence(of: try replica())
+    return try simpleCondition(of: try replica())
   }
 
   /// Parses the rest of a condition that starts with a replica's name.
-  mutating func sentence(of replica: ReplicaID) throws(LanguageError) -> Condition {
-    if take("crashed") { return .crashed(replica) }
-    if take("faulty") { return .faulty(replica) }
-    if take("timer") { return .timer(.replica(replica), try timer()) }
-    if let word = next, !nextIsNotYet, take("not") {
+  mutating func simpleCondition(of replica: ReplicaID) throws(LanguageError) -> Condition {
+    if consume("crashed") { return .crashed(replica) }
+    if consume("faulty") { return .faulty(replica) }
+    if consume("timer") { return .timer(.replica(replica), try timer()) }
+    if let word = next, !nextIsNotYet, consume("not") {
       throw parseError(
         "`not` must come before the replica", at: word,
         "a condition such as not \(replica) prepared 1")
@@ -104,37 +105,37 @@ extension Parser {
   }
 
   /// Parses a condition about a client's sent messages or its timer.
-  private mutating func sentence(of client: ClientID) throws(LanguageError) -> Condition {
+  private mutating func simpleCondition(of client: ClientID) throws(LanguageError) -> Condition {
     skip()
-    if take("sent") { return try sent(.client(client)) }
-    if take("timer") { return .timer(.client(client), try timer()) }
+    if consume("sent") { return try sentCondition(.client(client)) }
+    if consume("timer") { return .timer(.client(client), try timer()) }
     throw unexpected(
       "sent REQUEST or timer retry; to name a request, write \(client)/1",
       among: ["sent", "timer"])
   }
 
-  private mutating func accepted() throws(LanguageError) -> Condition {
+  private mutating func acceptedCondition() throws(LanguageError) -> Condition {
     let request = try requestName()
-    if !take("accepted") { throw unexpected("accepted", among: ["accepted"]) }
+    if !consume("accepted") { throw unexpected("accepted", among: ["accepted"]) }
     guard let token = next, token.kind != .sign,
-      token.kind == .quoted || !wordsOfSentences.contains(token.text.lowercased())
+      token.kind == .quoted || !conditionTerminators.contains(token.text.lowercased())
     else { return .accepted(request, result: nil) }
     // The word `at` can be a result, but if an ordinary word follows it, the user meant a scope
     // such as `at R1`.
-    if nextIs("at"), let place = second, place.kind == .word,
-      !wordsOfSentences.contains(place.text.lowercased())
+    if nextIs("at"), let scopeToken = second, scopeToken.kind == .word,
+      !conditionTerminators.contains(scopeToken.text.lowercased())
     {
       throw parseError(
         "`at` does not apply here, because only the client accepts a result", at: token,
         "a result, `and`, `or` or the end of the line; "
-          + "for a replica, write \(place.excerpt) executed 1 \(request)")
+          + "for a replica, write \(scopeToken.excerpt) executed 1 \(request)")
     }
     return .accepted(
-      request, result: try text("a result", longest: KeyValueStore.longestValue))
+      request, result: try text("a result", longest: KeyValueStore.maxValueLength))
   }
 
   mutating func predicate(of replica: ReplicaID?) throws(LanguageError) -> Condition {
-    let words = replica == nil ? conditionWords : wordsOfReplicas
+    let words = replica == nil ? conditionWords : wordsAfterReplica
     let token = try word(conditionExpected, among: words)
     let word = token.text.lowercased()
     if let phase = phases.first(where: { $0.word == word }) {
@@ -146,21 +147,21 @@ extension Parser {
     }
     switch word {
     case "tentative": return .tentative(try sequence(), try digestIfAny(), try scope(replica))
-    case "rolled" where take("back"), "rolled-back":
+    case "rolled" where consume("back"), "rolled-back":
       return .rolledBack(try sequence(), try digestIfAny(), try scope(replica))
     case "refused": return .refused(try rule(), try scope(replica))
-    case "not" where take("yet"): return .notYet(try rule(), try scope(replica))
+    case "not" where consume("yet"): return .notYet(try rule(), try scope(replica))
     case "nothing":
-      if !take("new") { throw unexpected("new, as in nothing new one-vote", among: ["new"]) }
+      if !consume("new") { throw unexpected("new, as in nothing new one-vote", among: ["new"]) }
       return .nothingNew(try rule(), try scope(replica))
     case "accepted" where nextIsNumber:
       return .phase(.accepted, try sequence(), try digestIfAny(), try scope(replica))
     case "accepted": return .acceptedRule(try rule(), try scope(replica))
-    case "sent": return try sent(replica.map { .replica($0) })
-    case "disk": return try disk(replica)
+    case "sent": return try sentCondition(replica.map { .replica($0) })
+    case "disk": return try diskCondition(replica)
     case "holds":
-      let key = try text("a key, such as x", longest: Operation.longestText)
-      let value = try text("the value of \(key)", longest: KeyValueStore.longestValue)
+      let key = try text("a key, such as x", longest: Operation.maxTextLength)
+      let value = try text("the value of \(key)", longest: KeyValueStore.maxValueLength)
       return .value(key: key, value, try scope(replica))
     case "violated" where replica == nil: return .violated(try invariantIfAny())
     case "idle" where replica == nil: return .idle
@@ -169,13 +170,13 @@ extension Parser {
     case "crashed" where replica == nil, "faulty" where replica == nil,
       "timer" where replica == nil:
       throw parseError(
-        "\(token.shown) needs a replica", at: token, "a condition such as R0 \(word)")
+        "\(token.quotedExcerpt) needs a replica", at: token, "a condition such as R0 \(word)")
     case "violated", "idle", "time":
       throw parseError(
         "\(word) applies to the whole cluster", at: token, "\(word) without a replica before it")
     default:
       throw parseError(
-        "unknown condition \(token.shown)", at: token, conditionExpected, among: words)
+        "unknown condition \(token.quotedExcerpt)", at: token, conditionExpected, among: words)
     }
   }
 
@@ -210,7 +211,7 @@ extension Parser {
   /// Parses an optional digest name.
   mutating func digestIfAny() throws(LanguageError) -> DigestName? {
     guard let token = next, token.kind == .word,
-      token.text.lowercased() != "at", !wordsOfSentences.contains(token.text.lowercased())
+      token.text.lowercased() != "at", !conditionTerminators.contains(token.text.lowercased())
     else { return nil }
     return try digestName()
   }
@@ -219,7 +220,7 @@ extension Parser {
   /// `at any correct` or `at R1`.
   mutating func scope(_ replica: ReplicaID?) throws(LanguageError) -> Scope {
     if let replica { return .replica(replica) }
-    guard take("at") else { return .allCorrect }
+    guard consume("at") else { return .allCorrect }
     let expected = "all correct, any correct or a replica"
     if let token = next, token.kind == .word, vocabulary.looksLikeReplica(token.text) {
       return .replica(try self.replica())
@@ -227,9 +228,10 @@ extension Parser {
     let token = try word(expected, among: ["all", "any"])
     let word = token.text.lowercased()
     guard word == "all" || word == "any" else {
-      throw parseError("unexpected \(token.shown)", at: token, expected, among: ["all", "any"])
+      throw parseError(
+        "unexpected \(token.quotedExcerpt)", at: token, expected, among: ["all", "any"])
     }
-    if !take("correct") { throw unexpected("correct", among: ["correct"]) }
+    if !consume("correct") { throw unexpected("correct", among: ["correct"]) }
     return word == "all" ? .allCorrect : .anyCorrect
   }
 
@@ -237,20 +239,21 @@ extension Parser {
     let expected = "a rule such as within-watermarks"
     let token = try word(expected, among: ruleNames)
     guard let rule = Rule(name: token.text.lowercased()) else {
-      throw parseError("unknown rule \(token.shown)", at: token, expected, among: ruleNames)
+      throw parseError("unknown rule \(token.quotedExcerpt)", at: token, expected, among: ruleNames)
     }
     return rule
   }
 
   private mutating func invariantIfAny() throws(LanguageError) -> Invariant? {
     guard let token = next, token.kind == .word,
-      !wordsOfSentences.contains(token.text.lowercased())
+      !conditionTerminators.contains(token.text.lowercased())
     else { return nil }
     let names = Invariant.allCases.map(\.name)
     guard let invariant = Invariant.allCases.first(where: { $0.name == token.text.lowercased() })
     else {
       throw parseError(
-        "unknown invariant \(token.shown)", at: token, names.joined(separator: ", "), among: names)
+        "unknown invariant \(token.quotedExcerpt)", at: token, names.joined(separator: ", "),
+        among: names)
     }
     skip()
     return invariant

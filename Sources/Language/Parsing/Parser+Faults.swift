@@ -4,10 +4,10 @@ package import Simulation
 extension Parser {
   /// Parses a Byzantine behaviour and its target, as in `withhold COMMIT to R1,R2 n 1..3 v 0..2`.
   mutating func faultSpecification() throws(LanguageError) -> FaultSpecification {
-    let words = FaultKind.allCases.map(\.word)
+    let words = FaultKind.allCases.map(\.keyword)
     let expected = "a Byzantine behaviour: \(words.prefix(3).joined(separator: ", ")), …"
     let kind = try word(as: "a Byzantine behaviour", expected, among: words) { text in
-      FaultKind.allCases.first { $0.word == text.lowercased() }
+      FaultKind.allCases.first { $0.keyword == text.lowercased() }
     }
     let parameter = try parameter(of: kind)
     return FaultSpecification(kind, parameter, target: try target())
@@ -16,7 +16,7 @@ extension Parser {
   private mutating func parameter(
     of kind: FaultKind
   ) throws(LanguageError) -> FaultSpecification.Parameter? {
-    switch kind.form {
+    switch kind.parameterForm {
     case .none: return nil
     case .message:
       let expected = "a message type, such as COMMIT"
@@ -27,7 +27,7 @@ extension Parser {
     case .view: return .view(try view())
     case .replica: return .replica(try replica())
     case .count:
-      let counts = FaultKind.counts
+      let counts = FaultKind.repeatCountRange
       let expected = "a number from \(counts.lowerBound) to \(counts.upperBound)"
       return .count(try number(as: "a valid count", expected, in: counts))
     case .words(let words):
@@ -43,24 +43,24 @@ extension Parser {
   /// Parses the optional clauses `to R1,R2`, `n 1..3` and `v 0..2`, in this order.
   private mutating func target() throws(LanguageError) -> FaultTarget {
     var recipients: [Principal]?
-    if take("to") {
-      var named = [try principal()]
-      while take(sign: ",") {
+    if consume("to") {
+      var listedNodes = [try principal()]
+      while consume(sign: ",") {
         let token = next
         let principal = try principal()
-        if let token, named.contains(principal) {
+        if let token, listedNodes.contains(principal) {
           throw parseError("\(principal) is named twice", at: token)
         }
-        named.append(principal)
+        listedNodes.append(principal)
       }
-      recipients = named
+      recipients = listedNodes
     }
-    let numbers = take("n") ? try range("sequence numbers") : nil
-    let views = take("v") ? try viewRange() : nil
+    let sequences = consume("n") ? try range("sequence numbers") : nil
+    let views = consume("v") ? try viewRange() : nil
     if !isAtEnd { throw unexpected("`to`, `n` or `v`, in this order") }
     return FaultTarget(
       to: recipients,
-      numbers: numbers.map { SequenceNumber($0.lowerBound)...SequenceNumber($0.upperBound) },
+      numbers: sequences.map { SequenceNumber($0.lowerBound)...SequenceNumber($0.upperBound) },
       views: views)
   }
 
@@ -85,32 +85,32 @@ extension Parser {
   /// Parses a client and its fault, as in `alice only-to R2` or `alice mute`.
   mutating func clientFault() throws(LanguageError) -> Command {
     let client = try client()
-    let words = ClientFault.words
+    let words = ClientFault.keywords
     let expected = "a client fault: \(words.joined(separator: ", "))"
     let token = try word(expected, among: words)
-    let misconduct: ClientFault
+    let fault: ClientFault
     switch token.text.lowercased() {
-    case "only-to": misconduct = .onlyTo(try replica())
-    case "mute": misconduct = .mute
-    case "slow": misconduct = .slow(try duration())
-    case "old-timestamps": misconduct = .oldTimestamps
-    case "two-operations": misconduct = .twoOperations
-    case "huge-timestamp": misconduct = .hugeTimestamp
-    case "impatient": misconduct = .impatient
-    case "unsigned": misconduct = .unsigned
-    case "bad-mac": misconduct = try badMAC()
-    case "write-as-read": misconduct = .writeAsRead
+    case "only-to": fault = .onlyTo(try replica())
+    case "mute": fault = .mute
+    case "slow": fault = .slow(try duration())
+    case "old-timestamps": fault = .oldTimestamps
+    case "two-operations": fault = .twoOperations
+    case "huge-timestamp": fault = .hugeTimestamp
+    case "impatient": fault = .impatient
+    case "unsigned": fault = .unsigned
+    case "bad-mac": fault = try badMAC()
+    case "write-as-read": fault = .writeAsRead
     default:
       throw parseError(
-        "\(token.shown) is not a client fault", at: token, expected, among: words)
+        "\(token.quotedExcerpt) is not a client fault", at: token, expected, among: words)
     }
-    return .misbehaveClient(client, misconduct)
+    return .misbehaveClient(client, fault)
   }
 
   /// Parses the recipients after `bad-mac`: `to R1,R2` or `to backups`.
   private mutating func badMAC() throws(LanguageError) -> ClientFault {
-    guard take("to") else { throw unexpected("`to R1,R2` or `to backups`", among: ["to"]) }
-    if take("backups") { return .badMACToBackups }
+    guard consume("to") else { throw unexpected("`to R1,R2` or `to backups`", among: ["to"]) }
+    if consume("backups") { return .badMACToBackups }
     var receivers: [ReplicaID] = []
     repeat {
       let token: Token? = next
@@ -119,7 +119,7 @@ extension Parser {
         throw parseError("\(receiver) is named twice", at: token)
       }
       receivers.append(receiver)
-    } while take(sign: ",")
+    } while consume(sign: ",")
     return .badMAC(receivers)
   }
 }
@@ -132,13 +132,13 @@ extension ClientFault {
     case .slow(let duration): "slow \(duration.text)"
     case .badMAC(let receivers): "bad-mac to " + receivers.map(\.description).joined(separator: ",")
     case .badMACToBackups: "bad-mac to backups"
-    default: word
+    default: keyword
     }
   }
 
   /// Describes in a sentence how the client behaves under this fault.
   package func sentence(_ client: ClientID) -> String {
-    let what =
+    let behaviour =
       switch self {
       case .onlyTo(let replica): "sends its requests to \(replica) only"
       case .mute: "sends nothing"
@@ -154,6 +154,6 @@ extension ClientFault {
       case .badMACToBackups: "sends requests with a valid MAC for the current primary only"
       case .writeAsRead: "sends each write to all replicas as a READ"
       }
-    return "from now on \(client) \(what); clients do not count against f"
+    return "from now on \(client) \(behaviour); clients do not count against f"
   }
 }

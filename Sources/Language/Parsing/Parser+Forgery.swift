@@ -13,9 +13,9 @@ extension Parser {
   /// Parses the arguments of `forge`, such as `R0>R1 as R2 COMMIT v0 n1 A`.
   mutating func forgery() throws(LanguageError) -> Forgery {
     let from = try replica()
-    try need(sign: ">", "> between sender and recipient, as in R0>R1")
+    try expect(sign: ">", "> between sender and recipient, as in R0>R1")
     let to = try principal()
-    let claim = take("as") ? try name() : nil
+    let claim = consume("as") ? try claimedSender() : nil
     let expected = "a message such as COMMIT v0 n1 A"
     let token = try word(expected, among: Message.Kind.allCases.map(\.rawValue))
     let kind = try messageKind(token, expected)
@@ -23,17 +23,18 @@ extension Parser {
   }
 
   /// Parses the replica that a forgery impersonates, which need not exist in this cluster.
-  private mutating func name() throws(LanguageError) -> ReplicaID {
-    if let token = next, token.kind == .word, let stranger = vocabulary.stranger(named: token.text)
+  private mutating func claimedSender() throws(LanguageError) -> ReplicaID {
+    if let token = next, token.kind == .word,
+      let outsider = vocabulary.outsideReplica(named: token.text)
     {
       skip()
-      return stranger
+      return outsider
     }
     return try replica()
   }
 
   private mutating func content(of kind: Message.Kind) throws(LanguageError) -> Forgery.Content {
-    if vocabulary.protocol.usesGenericForgery(for: kind) { return try told(kind) }
+    if vocabulary.protocol.usesGenericForgery(for: kind) { return try genericContent(kind) }
     return switch kind {
     case .request: .request(try requestName())
     case .prePrepare: .prePrepare(try view(), try sequence(), try digestName())
@@ -43,23 +44,25 @@ extension Parser {
     case .reply:
       .reply(
         try view(), try requestName(),
-        result: try text("a result, such as LIE", longest: KeyValueStore.longestValue))
+        result: try text("a result, such as LIE", longest: KeyValueStore.maxValueLength))
     case .viewChange:
       .viewChange(try view(), stable: try claimedCheckpoint(), prepared: try claimedProofs())
     case .newView: try newView()
     case .status: .status(try view())
     case .fetch: .fetch(try sequence(), try digestName())
     case .data:
-      take("state") ? .dataState(try sequence()) : .data(try sequence(), try digestName())
+      consume("state") ? .dataState(try sequence()) : .data(try sequence(), try digestName())
     case .epoch: try epoch()
     case .decided: .decided(try sequence(), try digestName())
-    default: try told(kind)
+    default: try genericContent(kind)
     }
   }
 
   /// Parses the generic fields of a forged message, as in `v1 n1 of v9 alice/1 bob/1`; only the
   /// first view is required.
-  private mutating func told(_ kind: Message.Kind) throws(LanguageError) -> Forgery.Content {
+  private mutating func genericContent(_ kind: Message.Kind) throws(LanguageError)
+    -> Forgery.Content
+  {
     let view = try view()
     var sequence: SequenceNumber?
     if let token = next, token.kind == .word, token.text.lowercased().hasPrefix("n"),
@@ -67,7 +70,7 @@ extension Parser {
     {
       sequence = try self.sequence()
     }
-    let origin = take("of") ? try self.view() : nil
+    let origin = consume("of") ? try self.view() : nil
     var digests: [DigestName] = []
     while !isAtEnd { digests.append(try digestName()) }
     return .told(kind, Forgery.CrashTolerantFields(view, sequence, of: origin, digests))
@@ -78,17 +81,17 @@ extension Parser {
     let number = try number(as: "an epoch number", "an epoch number, such as 1")
     var (members, signers) = ([ReplicaID](), [ReplicaID]())
     repeat { members.append(try replica()) } while !isAtEnd && !nextIs("from")
-    if take("from") { repeat { signers.append(try replica()) } while !isAtEnd }
+    if consume("from") { repeat { signers.append(try replica()) } while !isAtEnd }
     return .epoch(number, members: members, from: signers)
   }
 
   /// Parses a forged VIEW-CHANGE's optional checkpoint, as in `stable n10 bogus from R0 R1 R2`.
   private mutating func claimedCheckpoint() throws(LanguageError) -> Forgery.ClaimedCheckpoint? {
-    guard take("stable") else { return nil }
+    guard consume("stable") else { return nil }
     let n = try sequence()
     let digest = try digestName()
     var signers: [ReplicaID] = []
-    if take("from") {
+    if consume("from") {
       repeat { signers.append(try replica()) } while !isAtEnd && !nextIs("prepared")
     }
     return Forgery.ClaimedCheckpoint(n, digest, from: signers)
@@ -98,7 +101,7 @@ extension Parser {
   /// B`.
   private mutating func claimedProofs() throws(LanguageError) -> [Forgery.ClaimedProof] {
     var proofs: [Forgery.ClaimedProof] = []
-    while take("prepared") {
+    while consume("prepared") {
       proofs.append(Forgery.ClaimedProof(try sequence(), try view(), try digestName()))
     }
     return proofs
@@ -108,9 +111,9 @@ extension Parser {
   private mutating func newView() throws(LanguageError) -> Forgery.Content {
     let view = try view()
     var members: [ReplicaID] = []
-    if take("from") {
+    if consume("from") {
       repeat { members.append(try replica()) } while !isAtEnd && !nextIs("empty")
     }
-    return .newView(view, from: members, emptyO: take("empty"))
+    return .newView(view, from: members, emptyO: consume("empty"))
   }
 }

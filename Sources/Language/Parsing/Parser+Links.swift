@@ -7,7 +7,7 @@ extension Parser {
   /// n1..3`.
   mutating func traffic() throws(LanguageError) -> LinkPattern {
     let kind = try kindIfAny()
-    return try link(kind, isTight: false)
+    return try link(kind, compactFiltersOnly: false)
   }
 
   var nextIsKind: Bool {
@@ -18,8 +18,9 @@ extension Parser {
   /// Parses the optional message kind before a link.
   private mutating func kindIfAny() throws(LanguageError) -> Message.Kind? {
     guard let token = next, token.kind == .word else { return nil }
-    let isEnd = vocabulary.looksLikeReplica(token.text) || vocabulary.looksLikeClient(token.text)
-    guard nextIsKind || (second?.kind == .word && !isEnd) else { return nil }
+    let isEndpoint =
+      vocabulary.looksLikeReplica(token.text) || vocabulary.looksLikeClient(token.text)
+    guard nextIsKind || (second?.kind == .word && !isEndpoint) else { return nil }
     skip()
     return try messageKind(token, "a link such as R1>R2, optionally after a message type")
   }
@@ -28,20 +29,21 @@ extension Parser {
   ///
   /// With `compactFiltersOnly`, the spaced forms `v 0` and `n 1` are left for the caller to parse.
   mutating func link(
-    _ kind: Message.Kind?, isTight: Bool
+    _ kind: Message.Kind?, compactFiltersOnly: Bool
   ) throws(LanguageError) -> LinkPattern {
     let (from, fromTwin) = try linkEnd()
-    let bothWays = take(sign: "<>")
-    if !bothWays { try need(sign: ">", "> or <> between the ends of a link, as in R1>R2") }
+    let bothWays = consume(sign: "<>")
+    if !bothWays { try expect(sign: ">", "> or <> between the ends of a link, as in R1>R2") }
     let (to, toTwin) = try linkEnd()
-    let only = try filter(of: kind, isTight: isTight)
+    let messageFilter = try filter(of: kind, compactFiltersOnly: compactFiltersOnly)
     return LinkPattern(
-      from: from, to: to, bothWays: bothWays, only: only, fromTwin: fromTwin, toTwin: toTwin)
+      from: from, to: to, bothWays: bothWays, only: messageFilter, fromTwin: fromTwin,
+      toTwin: toTwin)
   }
 
   /// Parses one end of a link: `*`, `R2`, `alice`, or `R2'` for a replica's second instance.
   private mutating func linkEnd() throws(LanguageError) -> (Principal?, isTwin: Bool) {
-    if take(sign: "*") { return (nil, false) }
+    if consume(sign: "*") { return (nil, false) }
     if let token = next, token.kind == .word, token.text.hasSuffix("'"),
       let replica = vocabulary.replica(named: String(token.text.dropLast()))
     {
@@ -55,17 +57,17 @@ extension Parser {
   ///
   /// Unless `compactFiltersOnly` is set, `v 0` and `n 1..3` are accepted too.
   mutating func filter(
-    of kind: Message.Kind?, isTight: Bool = false
+    of kind: Message.Kind?, compactFiltersOnly: Bool = false
   ) throws(LanguageError) -> MessageFilter {
     var views: ClosedRange<View>?
-    var numbers: ClosedRange<SequenceNumber>?
+    var sequences: ClosedRange<SequenceNumber>?
     while let token = next, token.kind == .word, let first = token.text.lowercased().first {
       let isView: Bool = first == vocabulary.protocol.terms.viewLetter && token.text.count > 1
       let letter = isView ? "v" : first
       guard letter == "v" || letter == "n" else { break }
       let digits = token.text.dropFirst()
-      guard digits.isEmpty ? !isTight : digits.first?.isNumber == true else { break }
-      guard letter == "v" ? views == nil : numbers == nil else {
+      guard digits.isEmpty ? !compactFiltersOnly : digits.first?.isNumber == true else { break }
+      guard letter == "v" ? views == nil : sequences == nil else {
         throw unexpected("at most one view, such as v0, and one sequence number, such as n1")
       }
       skip()
@@ -81,15 +83,15 @@ extension Parser {
       if letter == "v" {
         views = View(range.lowerBound)...View(range.upperBound)
       } else {
-        numbers = SequenceNumber(range.lowerBound)...SequenceNumber(range.upperBound)
+        sequences = SequenceNumber(range.lowerBound)...SequenceNumber(range.upperBound)
       }
     }
-    return MessageFilter(kind, views: views, numbers: numbers)
+    return MessageFilter(kind, views: views, numbers: sequences)
   }
 
   /// Parses a range such as `1..3`, or a single number.
-  mutating func range(_ what: String) throws(LanguageError) -> ClosedRange<Int> {
-    let expected = "\(what) such as 1..3"
+  mutating func range(_ noun: String) throws(LanguageError) -> ClosedRange<Int> {
+    let expected = "\(noun) such as 1..3"
     let token = try word(expected)
     return try range(token.text[...], expected, token)
   }
@@ -101,7 +103,7 @@ extension Parser {
     let isPair = ends.count == 3 && ends[1].isEmpty
     guard ends.count == 1 || isPair, let low = ends.first.flatMap({ naturalNumber($0) }),
       let high = ends.last.flatMap({ naturalNumber($0) })
-    else { throw parseError("\(token.shown) is not a range", at: token, expected) }
+    else { throw parseError("\(token.quotedExcerpt) is not a range", at: token, expected) }
     guard low <= high else {
       throw parseError("\(low) is greater than \(high)", at: token, "the lower number first")
     }
@@ -112,37 +114,40 @@ extension Parser {
 
   /// Parses a message's number, `#31`, or a description such as `PREPARE R2>R3 v0 n1`, which
   /// selects the first match.
-  mutating func messageReference(isTight: Bool = false) throws(LanguageError) -> MessageReference {
+  mutating func messageReference(compactFiltersOnly: Bool = false) throws(LanguageError)
+    -> MessageReference
+  {
     let expected = "a message: #31, or a description such as PREPARE R2>R3 v0 n1"
     let token = try word(expected, among: Message.Kind.allCases.map(\.rawValue))
     if token.text.hasPrefix("#") {
       guard let number = naturalNumber(token.text.dropFirst()) else {
-        throw parseError("\(token.shown) is not a message number", at: token, expected)
+        throw parseError("\(token.quotedExcerpt) is not a message number", at: token, expected)
       }
       return .number(number)
     }
     let kind = try messageKind(token, expected)
-    return .described(try link(kind, isTight: isTight))
+    return .described(try link(kind, compactFiltersOnly: compactFiltersOnly))
   }
 
   /// Parses the target of an action: one in-flight message, or all matches of a pattern such as
   /// `each COMMIT *>R2 v0`.
-  mutating func copies(_ action: CopyAction) throws(LanguageError) -> Command {
-    guard take("each") else { return try ifAny(action.command(on: try messageReference())) }
+  mutating func messageCommand(_ action: CopyAction) throws(LanguageError) -> Command {
+    guard consume("each") else { return try ifAny(action.command(on: try messageReference())) }
     let expected: String = "a message type such as NEW-VIEW, optionally followed by a link"
     let token: Token = try word(expected, among: Message.Kind.allCases.map(\.rawValue))
     let kind: Message.Kind = try messageKind(token, expected)
     let hasLink: Bool = nextIs(sign: "*") || second?.kind == .sign
     let pattern: LinkPattern =
       hasLink
-      ? try link(kind, isTight: false) : LinkPattern(from: nil, to: nil, only: try filter(of: kind))
+      ? try link(kind, compactFiltersOnly: false)
+      : LinkPattern(from: nil, to: nil, only: try filter(of: kind))
     return try ifAny(.each(action, pattern))
   }
 
   func messageKind(_ token: Token, _ expected: String) throws(LanguageError) -> Message.Kind {
     guard let kind = Message.Kind(rawValue: token.text.uppercased()) else {
       throw parseError(
-        "\(token.shown) is not a message type", at: token, expected,
+        "\(token.quotedExcerpt) is not a message type", at: token, expected,
         among: Message.Kind.allCases.map(\.rawValue))
     }
     return kind
@@ -150,30 +155,30 @@ extension Parser {
 
   /// Parses an optional `if any`, which lets the command do nothing if no message matches.
   mutating func ifAny(_ command: Command) throws(LanguageError) -> Command {
-    guard take("if") else { return command }
-    guard take("any") else { throw unexpected("`any` after `if`", among: ["any"]) }
+    guard consume("if") else { return command }
+    guard consume("any") else { throw unexpected("`any` after `if`", among: ["any"]) }
     return .ifAny(command)
   }
 
   // MARK: Percentages
 
   /// Whether a percentage such as `10%` is next.
-  private var nextIsShare: Bool { second?.kind == .sign && second?.text == "%" }
+  private var nextIsPercentage: Bool { second?.kind == .sign && second?.text == "%" }
 
   /// Parses the arguments of `lose`: `R1>R2 10%` or `10% R1>R2`.
   ///
   /// The default is 100%.
   mutating func loss() throws(LanguageError) -> Command {
-    let before = nextIsShare ? try percent() : nil
+    let leadingPercent = nextIsPercentage ? try percent() : nil
     let traffic = try traffic()
-    if let before { return .lose(traffic, percent: before) }
+    if let leadingPercent { return .lose(traffic, percent: leadingPercent) }
     return .lose(traffic, percent: isAtEnd ? 100 : try percent())
   }
 
   /// Parses the arguments of `duplicate`: one message, such as `#31` or `COMMIT R1>R2`, or a
   /// pattern with a percentage of its future messages.
   mutating func duplication() throws(LanguageError) -> Command {
-    if nextIsShare {
+    if nextIsPercentage {
       let percent = try percent()
       return .duplicateLink(try traffic(), percent: percent)
     }
@@ -182,7 +187,7 @@ extension Parser {
     }
     let start = next
     let traffic = try traffic()
-    if nextIsShare { return .duplicateLink(traffic, percent: try percent()) }
+    if nextIsPercentage { return .duplicateLink(traffic, percent: try percent()) }
     guard traffic.only.kind != nil else {
       if let start, isAtEnd {
         throw parseError(
@@ -195,8 +200,9 @@ extension Parser {
   }
 
   private mutating func percent() throws(LanguageError) -> Int {
-    let share = try number(as: "a valid percentage", "a percentage from 0% to 100%", in: 0...100)
-    try need(sign: "%", "% after the number, as in 10%")
-    return share
+    let percentage = try number(
+      as: "a valid percentage", "a percentage from 0% to 100%", in: 0...100)
+    try expect(sign: "%", "% after the number, as in 10%")
+    return percentage
   }
 }

@@ -5,9 +5,9 @@ internal import Simulation
 extension Parser {
   /// Parses `=`, `<=` or `>=`; nil if none is next.
   mutating func relation() throws(LanguageError) -> Relation? {
-    if take(sign: "=") { return .equal }
-    for (sign, relation) in [("<", Relation.atMost), (">", .atLeast)] where take(sign: sign) {
-      try need(sign: "=", "= after \(sign); the comparisons are =, <= and >=")
+    if consume(sign: "=") { return .equal }
+    for (sign, relation) in [("<", Relation.atMost), (">", .atLeast)] where consume(sign: sign) {
+      try expect(sign: "=", "= after \(sign); the comparisons are =, <= and >=")
       return relation
     }
     return nil
@@ -16,7 +16,7 @@ extension Parser {
   /// Parses the arguments of `sent`, such as `VIEW-CHANGE v2` or `PREPARE R1>R2 <= 9`.
   ///
   /// The default count is at least one.
-  mutating func sent(_ sender: Principal?) throws(LanguageError) -> Condition {
+  mutating func sentCondition(_ sender: Principal?) throws(LanguageError) -> Condition {
     let expected = "a message type, such as COMMIT"
     var kind: Message.Kind?
     if let token = next, token.kind == .word, !nextIsLink {
@@ -29,7 +29,7 @@ extension Parser {
         throw unexpected(
           "a view, a sequence number or the end of the line; the sender is already given")
       }
-      pattern = try link(kind, isTight: false)
+      pattern = try link(kind, compactFiltersOnly: false)
     } else {
       pattern = LinkPattern(from: sender, to: nil, only: try filter(of: kind))
     }
@@ -38,7 +38,7 @@ extension Parser {
     let token = try word("a number of messages")
     guard let number = naturalNumber(token.text) else {
       throw parseError(
-        "\(token.shown) is not a number of messages", at: token, "a number such as 9")
+        "\(token.quotedExcerpt) is not a number of messages", at: token, "a number such as 9")
     }
     return .sent(pattern, relation, number)
   }
@@ -53,19 +53,21 @@ extension Parser {
   mutating func contents(
     of set: ViewChangeSet, _ replica: ReplicaID?
   ) throws(LanguageError) -> Condition {
-    if take("empty") { return .contains(set, nil, nil, try scope(replica)) }
+    if consume("empty") { return .contains(set, nil, nil, try scope(replica)) }
     let entry = try entry(of: set)
-    return .contains(set, entry, set.isNumbered ? try digestIfAny() : nil, try scope(replica))
+    return .contains(
+      set, entry, set.isKeyedBySequence ? try digestIfAny() : nil, try scope(replica))
   }
 
   /// Parses the condition after `disk`, which applies to a replica's stored state instead of its
   /// memory.
-  mutating func disk(_ replica: ReplicaID?) throws(LanguageError) -> Condition {
+  mutating func diskCondition(_ replica: ReplicaID?) throws(LanguageError) -> Condition {
     let words = ["pre-prepared", "prepared", "committed", "view", "changing", "stable"]
     let expected = "a state that is stored on disk: \(words.joined(separator: ", "))"
     guard let token = next else { throw unexpected(expected) }
     guard words.contains(token.text.lowercased()) else {
-      throw parseError("\(token.shown) is not stored on disk", at: token, expected, among: words)
+      throw parseError(
+        "\(token.quotedExcerpt) is not stored on disk", at: token, expected, among: words)
     }
     let condition = try predicate(of: replica)
     if case .measure = condition {

@@ -6,7 +6,7 @@ extension Parser {
   package mutating func replica() throws(LanguageError) -> ReplicaID {
     let token = try word("a replica: \(vocabulary.replicaList)")
     guard let replica = vocabulary.replica(named: token.text) else {
-      throw notReplica(
+      throw unknownReplicaError(
         token, "a replica: \(vocabulary.replicaList)", among: vocabulary.replicas.map(\.description)
       )
     }
@@ -18,7 +18,7 @@ extension Parser {
     let expected = "a client: \(vocabulary.clientList)"
     let token = try word(expected)
     guard let client = vocabulary.client(named: token.text) else {
-      throw notClient(token, expected)
+      throw unknownClientError(token, expected)
     }
     return client
   }
@@ -26,46 +26,47 @@ extension Parser {
   /// Parses the name of a replica or client.
   ///
   /// An error does not suggest any node in `listedNodes`.
-  mutating func principal(after named: Set<Principal> = []) throws(LanguageError) -> Principal {
+  mutating func principal(after listedNodes: Set<Principal> = []) throws(LanguageError) -> Principal
+  {
     let expected = "a replica or client: \(vocabulary.replicaList), \(vocabulary.clientList)"
     let token = try word(expected)
     guard let principal = vocabulary.principal(named: token.text) else {
       throw vocabulary.looksLikeClient(token.text)
-        ? notClient(token, expected)
-        : notReplica(
+        ? unknownClientError(token, expected)
+        : unknownReplicaError(
           token, expected,
-          among: vocabulary.principals.filter { !named.contains($0) }.map(\.description))
+          among: vocabulary.principals.filter { !listedNodes.contains($0) }.map(\.description))
     }
     return principal
   }
 
-  private func notReplica(
+  private func unknownReplicaError(
     _ token: Token, _ expected: String, among words: [String]
   ) -> LanguageError {
     if vocabulary.looksLikeReplica(token.text) {
       return parseError(
         "there is no replica \(token.excerpt.uppercased()); the replicas are \(vocabulary.replicaList)",
         at: token
-      ).marked(.unknownNode)
+      ).withKind(.unknownNode)
     }
-    return parseError("\(token.shown) is not a replica", at: token, expected, among: words)
+    return parseError("\(token.quotedExcerpt) is not a replica", at: token, expected, among: words)
   }
 
   /// Returns the error for an invalid client name; `suffix`, such as `/3`, is appended to the
   /// suggested name.
-  private func notClient(
-    _ token: Token, _ expected: String, _ rest: String = ""
+  private func unknownClientError(
+    _ token: Token, _ expected: String, _ suffix: String = ""
   ) -> LanguageError {
     if vocabulary.looksLikeClient(token.text) {
       return parseError(
         "there is no client \(token.excerpt.lowercased()); the clients are \(vocabulary.clientList)",
         at: token
-      ).marked(.unknownNode)
+      ).withKind(.unknownNode)
     }
     let nearest = nearestWord(to: token.text, among: vocabulary.clients.map(\.description))
     return LanguageError(
-      line: line, column: token.column, problem: "\(token.shown) is not a client",
-      expected: expected, nearest: nearest.map { $0 + rest })
+      line: line, column: token.column, problem: "\(token.quotedExcerpt) is not a client",
+      expected: expected, nearest: nearest.map { $0 + suffix })
   }
 
   /// Parses a request's client and timestamp, as in `alice/3`.
@@ -76,15 +77,16 @@ extension Parser {
   func requestName(_ token: Token) throws(LanguageError) -> RequestName {
     let parts = token.text.split(separator: "/", omittingEmptySubsequences: false)
     guard parts.count == 2, let name = parts.first, let number = parts.last else {
-      throw parseError("\(token.shown) is not a request", at: token, "a request such as alice/1")
+      throw parseError(
+        "\(token.quotedExcerpt) is not a request", at: token, "a request such as alice/1")
     }
     let clientToken = Token(kind: .word, text: String(name), column: token.column)
     guard let client = vocabulary.client(named: clientToken.text) else {
-      throw notClient(clientToken, "a request such as alice/1", "/\(number)")
+      throw unknownClientError(clientToken, "a request such as alice/1", "/\(number)")
     }
     guard let timestamp = naturalNumber(number) else {
       throw parseError(
-        "\(Token(kind: .word, text: String(number), column: 0).shown) is not a request number",
+        "\(Token(kind: .word, text: String(number), column: 0).quotedExcerpt) is not a request number",
         at: token, "0 to \(greatestNumber)")
     }
     return RequestName(client, Timestamp(timestamp))
@@ -96,7 +98,7 @@ extension Parser {
     let token = try word(expected)
     if token.text.contains("/") {
       var names = [try requestName(token)]
-      while take(sign: "+") { names.append(try requestName()) }
+      while consume(sign: "+") { names.append(try requestName()) }
       return .requests(names)
     }
     switch token.text {
@@ -105,7 +107,7 @@ extension Parser {
     default:
       guard let index = DigestLetters.index(of: token.text) else {
         throw parseError(
-          "\(token.shown) is not a digest", at: token, expected, among: ["null", "bogus"])
+          "\(token.quotedExcerpt) is not a digest", at: token, expected, among: ["null", "bogus"])
       }
       return .letter(index)
     }
@@ -133,10 +135,10 @@ extension Parser {
     let parts = (["v", "b"].contains(text.first?.lowercased()) ? text.dropFirst() : text[...])
       .split(separator: ".", omittingEmptySubsequences: false)
     guard parts.count == 2, let epoch = naturalNumber(parts[0]),
-      let place = naturalNumber(parts[1]),
+      let viewInEpoch = naturalNumber(parts[1]),
       (1...1_000_000).contains(epoch)
     else { return nil }
-    return View(place, in: epoch)
+    return View(viewInEpoch, in: epoch)
   }
 
   private mutating func number(
@@ -148,8 +150,8 @@ extension Parser {
     if let number = naturalNumber(digits) { return number }
     let isDigits = !digits.isEmpty && digits.allSatisfy { ("0"..."9").contains($0) }
     throw isDigits
-      ? parseError("\(token.shown) is too large", at: token, "at most \(greatestNumber)")
-      : parseError("\(token.shown) is not a number", at: token, expected)
+      ? parseError("\(token.quotedExcerpt) is too large", at: token, "at most \(greatestNumber)")
+      : parseError("\(token.quotedExcerpt) is not a number", at: token, expected)
   }
 
   /// Parses a time such as `500ms`.
@@ -158,7 +160,7 @@ extension Parser {
     let token = try word(expected)
     guard let time = TimeLiteral.microseconds(token.text) else {
       throw LanguageError(
-        line: line, column: token.column, problem: "\(token.shown) is not a time",
+        line: line, column: token.column, problem: "\(token.quotedExcerpt) is not a time",
         expected: expected, nearest: naturalNumber(token.text).map { "\($0)ms" })
     }
     return Duration(microseconds: time)
@@ -171,8 +173,8 @@ extension Parser {
     guard let token = next, token.kind != .sign else { throw unexpected(expected) }
     // Composition shrinks a string to a third at most, so a longer string can be rejected without
     // composing it.
-    let staysSo = isExact || token.text.utf8.count > 3 * longest
-    let text = staysSo ? token.text : composed(token.text)
+    let keepsOriginal = skipsNormalisation || token.text.utf8.count > 3 * longest
+    let text = keepsOriginal ? token.text : composed(token.text)
     try check(text, longest: longest, at: token)
     skip()
     return text
@@ -189,7 +191,7 @@ extension Parser {
 extension Rule {
   /// Parses a rule's name; the error for an unknown name suggests the closest match.
   package init(parsing text: String) throws(LanguageError) {
-    self = try Parser(text, in: Vocabulary()).whole { parser throws(LanguageError) in
+    self = try Parser(text, in: Vocabulary()).parseLine { parser throws(LanguageError) in
       try parser.rule()
     }
   }

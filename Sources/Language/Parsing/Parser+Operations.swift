@@ -11,10 +11,10 @@ extension Parser {
       skip()
       var inner = try Parser(
         token.text, in: vocabulary, line: line, firstColumn: token.column + 1, isLiteral: true)
-      inner.isExact = isExact
+      inner.skipsNormalisation = skipsNormalisation
       if inner.next?.kind == .quoted { throw inner.unexpected(expected) }
       let operation = try inner.operation()
-      try inner.end()
+      try inner.expectEnd()
       return operation
     }
     let token = try word(expected, among: operationWords)
@@ -24,33 +24,33 @@ extension Parser {
     case "append": return .append(key: try key(), value: try value())
     case "get": return .get(key: try key())
     case "delete": return .delete(key: try key())
-    case "members": return .members(try membersChange())
+    case "members": return .members(try membershipChange())
     default:
       throw parseError(
-        "unknown operation \(token.shown)", at: token, expected, among: operationWords)
+        "unknown operation \(token.quotedExcerpt)", at: token, expected, among: operationWords)
     }
   }
 
   /// Parses the epoch and the joining and leaving replicas of a reconfiguration, as in `0: +R4
   /// -R2`.
-  private mutating func membersChange() throws(LanguageError) -> MembershipChange {
+  private mutating func membershipChange() throws(LanguageError) -> MembershipChange {
     let expected = "the number of the epoch to reconfigure and a colon, such as 0:"
     let epoch = try word(as: "an epoch number with a colon", expected) {
       $0.hasSuffix(":") ? naturalNumber($0.dropLast()) : nil
     }
     var (joining, leaving) = ([ReplicaID](), [ReplicaID]())
     repeat {
-      let place = next
+      let token = next
       let replica: ReplicaID
-      if take(sign: "+") {
+      if consume(sign: "+") {
         replica = try self.replica()
         joining.append(replica)
       } else {
         replica = try leavingReplica()
         leaving.append(replica)
       }
-      if let place, (joining + leaving).count(where: { $0 == replica }) > 1 {
-        throw parseError("\(replica) is named twice", at: place)
+      if let token, (joining + leaving).count(where: { $0 == replica }) > 1 {
+        throw parseError("\(replica) is named twice", at: token)
       }
     } while !isAtEnd
     return MembershipChange(for: epoch, joining: joining, leaving: leaving)
@@ -62,20 +62,22 @@ extension Parser {
     let token = try word(expected)
     guard token.text.hasPrefix("-"),
       let replica = vocabulary.replica(named: String(token.text.dropFirst()))
-    else { throw parseError("\(token.shown) is not a membership change", at: token, expected) }
+    else {
+      throw parseError("\(token.quotedExcerpt) is not a membership change", at: token, expected)
+    }
     return replica
   }
 
   private mutating func key() throws(LanguageError) -> String {
-    try text("a key, such as x", longest: Operation.longestText)
+    try text("a key, such as x", longest: Operation.maxTextLength)
   }
 
   private mutating func value() throws(LanguageError) -> String {
-    try text("a value, such as 1 or \"a b\"", longest: Operation.longestText)
+    try text("a value, such as 1 or \"a b\"", longest: Operation.maxTextLength)
   }
 
   private mutating func amount() throws(LanguageError) -> Int {
-    _ = take(sign: "+")
+    _ = consume(sign: "+")
     return try word(as: "a whole number", "a whole number such as 5 or -3") { Int($0) }
   }
 }

@@ -2,7 +2,7 @@ package import PBFT
 internal import Simulation
 
 /// Returns the prefix, such as `in vr,paxos`, that limits a command or condition to some protocols.
-func among(_ protocols: [ReplicationProtocol]) -> String {
+func protocolPrefix(_ protocols: [ReplicationProtocol]) -> String {
   "in " + protocols.map(\.rawValue).joined(separator: ",")
 }
 
@@ -11,7 +11,7 @@ extension Parser {
   /// Parses a comma-separated list of protocols, such as `vr,paxos`.
   mutating func protocols() throws(LanguageError) -> [ReplicationProtocol] {
     var protocols = [try protocolName()]
-    while take(sign: ",") { protocols.append(try protocolName()) }
+    while consume(sign: ",") { protocols.append(try protocolName()) }
     return protocols
   }
 
@@ -23,13 +23,13 @@ extension Parser {
   }
 
   /// Calls `read` with the replica and client names of the first of the protocols.
-  mutating func reading<Value>(
-    among protocols: [ReplicationProtocol],
+  mutating func withVocabulary<Value>(
+    of protocols: [ReplicationProtocol],
     _ read: (inout Parser) throws(LanguageError) -> Value
   ) throws(LanguageError) -> Value {
-    let own = vocabulary
-    defer { vocabulary = own }
-    if let first = protocols.first { vocabulary = own.beside(first) }
+    let original = vocabulary
+    defer { vocabulary = original }
+    if let first = protocols.first { vocabulary = original.equivalent(in: first) }
     return try read(&self)
   }
 }
@@ -37,7 +37,7 @@ extension Parser {
 extension Vocabulary {
   /// Returns the vocabulary of a cluster that runs another protocol and tolerates the same number
   /// of faults.
-  package func beside(_ other: ReplicationProtocol) -> Vocabulary {
+  package func equivalent(in other: ReplicationProtocol) -> Vocabulary {
     guard other != `protocol` else { return self }
     let faults = max(1, (replicaCount - 1) / (`protocol`.replicas(tolerating: 1) - 1))
     return Vocabulary(

@@ -9,7 +9,7 @@ package let timeWords = ["back", "next", "goto", "name", "note", "break", "watch
 extension TimeCommand {
   /// Parses a timeline command, such as `back until R2 prepared 1`.
   package init(parsing text: String, in vocabulary: Vocabulary) throws(LanguageError) {
-    self = try Parser(text, in: vocabulary).whole { parser throws(LanguageError) in
+    self = try Parser(text, in: vocabulary).parseLine { parser throws(LanguageError) in
       try parser.timeCommand()
     }
   }
@@ -17,7 +17,7 @@ extension TimeCommand {
 
 extension Parser {
   /// Whether a timeline command is next, rather than a command that changes the simulation.
-  var nextIsTime: Bool {
+  var nextIsTimeCommand: Bool {
     nextIs("step") ? second != nil : timeWords.contains { nextIs($0) }
   }
 
@@ -27,20 +27,21 @@ extension Parser {
     switch token.text.lowercased() {
     case "step": return .forward(try count())
     case "back": return try back()
-    case "next": return .next(try landmark("the kind of event to jump to"))
+    case "next": return .next(try navigationTarget("the kind of event to jump to"))
     case "goto": return try goTo()
     case "name": return .name(try branchName())
     case "note": return .note(try narration())
     case "break":
-      if take("off") { return .breakOff(isAtEnd ? nil : try condition()) }
+      if consume("off") { return .breakOff(isAtEnd ? nil : try condition()) }
       return .breakAt(try condition())
     case "watch":
-      if take("off") { return .watchOff(isAtEnd ? nil : try watchExpression()) }
+      if consume("off") { return .watchOff(isAtEnd ? nil : try watchExpression()) }
       return .watch(try watchExpression())
     case "forget": return .forget(try branchName())
     default:
       throw parseError(
-        "\(token.shown) is not a timeline command", at: token, words.joined(separator: ", "),
+        "\(token.quotedExcerpt) is not a timeline command", at: token,
+        words.joined(separator: ", "),
         among: words)
     }
   }
@@ -49,31 +50,34 @@ extension Parser {
   /// of event.
   private mutating func back() throws(LanguageError) -> TimeCommand {
     guard let next else { return .back(1) }
-    if take("until") { return .backUntil(try condition()) }
+    if consume("until") { return .backUntil(try condition()) }
     if next.kind == .word, isDigits(next.text) { return .back(try count()) }
     if next.kind == .word, next.text.first?.isNumber == true { return .backFor(try duration()) }
     return .previous(
-      try landmark(
+      try navigationTarget(
         "a number of steps, a time such as 500ms, until and a condition, or a kind of event",
         ["until"]))
   }
 
-  private mutating func landmark(
-    _ expected: String, _ others: [String] = []
+  private mutating func navigationTarget(
+    _ expected: String, _ otherKeywords: [String] = []
   ) throws(LanguageError) -> NavigationTarget {
-    let words = NavigationTarget.general.map(\.word) + ["at", "change"]
+    let words = NavigationTarget.withoutArguments.map(\.keyword) + ["at", "change"]
     let expected =
       "\(expected): \(words.dropLast(2).joined(separator: ", ")), at R2, change R1 view"
-    let token = try word(expected, among: words + others)
+    let token = try word(expected, among: words + otherKeywords)
     if token.text.lowercased() == "at" { return .at(try replica()) }
     if token.text.lowercased() == "change" { return .change(try watchExpression()) }
     guard
-      let landmark = NavigationTarget.general.first(where: { $0.word == token.text.lowercased() })
+      let target = NavigationTarget.withoutArguments.first(where: {
+        $0.keyword == token.text.lowercased()
+      })
     else {
       throw parseError(
-        "\(token.shown) is not a kind of event", at: token, expected, among: words + others)
+        "\(token.quotedExcerpt) is not a kind of event", at: token, expected,
+        among: words + otherKeywords)
     }
-    return landmark
+    return target
   }
 
   /// Parses the argument of `goto`, such as `41`, `41 of crash-R2`, `start`, `end`, `crash-R2` or
@@ -83,9 +87,9 @@ extension Parser {
       throw unexpected("a step such as 41, a time such as 3.2s, a branch name, start or end")
     }
     let step: Int?
-    if take("end") {
+    if consume("end") {
       step = nil
-    } else if take("start") {
+    } else if consume("start") {
       step = 0
     } else if isDigits(token.text) {
       step = try stepNumber()
@@ -95,16 +99,16 @@ extension Parser {
     } else {
       return .goTo(step: nil, branch: try branchName())
     }
-    return .goTo(step: step, branch: take("of") ? try branchName() : nil)
+    return .goTo(step: step, branch: consume("of") ? try branchName() : nil)
   }
 
   /// Parses the name of a timeline branch, such as `crash-R2`.
   private mutating func branchName() throws(LanguageError) -> String {
     let expected =
-      "1 to \(Branch.longestName) letters, digits, - or _, but not digits alone, as in crash-R2"
+      "1 to \(Branch.maxNameLength) letters, digits, - or _, but not digits alone, as in crash-R2"
     return try word(as: "a valid branch name", expected) { text in
       let name: String = composed(text)
-      return Branch.isName(name) ? name : nil
+      return Branch.isValidName(name) ? name : nil
     }
   }
 
@@ -125,8 +129,8 @@ extension Parser {
     let token = try word(expected)
     if let number = naturalNumber(token.text) { return number }
     throw isDigits(token.text)
-      ? parseError("\(token.shown) is too large", at: token, "at most \(greatestNumber)")
-      : parseError("\(token.shown) is not a number", at: token, expected)
+      ? parseError("\(token.quotedExcerpt) is too large", at: token, "at most \(greatestNumber)")
+      : parseError("\(token.quotedExcerpt) is not a number", at: token, expected)
   }
 
   private func isDigits(_ text: String) -> Bool {

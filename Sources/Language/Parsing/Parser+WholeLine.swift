@@ -3,7 +3,7 @@ extension Parser {
   typealias Production<Value> = (inout Parser) throws(LanguageError) -> Value
 
   /// How many words of one line may be converted to ASCII.
-  private static let mostConversions: Int = 200
+  private static let maxConversions: Int = 200
 
   private static let firstNonLatinLetter: Unicode.Scalar = "\u{370}"
 
@@ -11,19 +11,19 @@ extension Parser {
   ///
   /// A word is converted to ASCII only if the line does not parse with it, and the conversion moves
   /// the error further on. So `put x 你好，世界` keeps its value, whatever else the line contains.
-  func whole<Value>(_ read: Production<Value>) throws(LanguageError) -> Value {
+  func parseLine<Value>(_ read: Production<Value>) throws(LanguageError) -> Value {
     var parser: Parser = self
     var result: Result<Value, LanguageError> = attempt(read)
-    for _ in 0..<Self.mostConversions {
-      guard case .failure(let error) = result, tokens.count <= 5 * Self.mostConversions,
-        let better = parser.improved(after: error, read)
+    for _ in 0..<Self.maxConversions {
+      guard case .failure(let error) = result, tokens.count <= 5 * Self.maxConversions,
+        let improvement = parser.retryWithASCII(after: error, read)
       else { break }
-      (parser, result) = better
+      (parser, result) = improvement
     }
     switch result {
     case .success(let value): return value
     case .failure(let error):
-      throw parser.decimalComma(at: error, read) ?? parser.namingCharacter(in: error)
+      throw parser.decimalCommaError(at: error, read) ?? parser.namingCharacter(in: error)
     }
   }
 
@@ -31,26 +31,30 @@ extension Parser {
     var parser: Parser = self
     do throws(LanguageError) {
       let value: Value = try read(&parser)
-      try parser.end()
+      try parser.expectEnd()
       return .success(value)
     } catch { return .failure(error) }
   }
 
   /// Converts words near the error to ASCII, and returns the first attempt that parses past the
   /// error.
-  private func improved<Value>(
+  private func retryWithASCII<Value>(
     after error: LanguageError, _ read: Production<Value>
   ) -> (Parser, Result<Value, LanguageError>)? {
-    guard let place = tokens.lastIndex(where: { $0.column <= error.column }) else { return nil }
-    let near: Range<Int> = (place - 3..<place + 4).clamped(to: tokens.indices)
-    let order: [Int] = near.sorted { (abs($0 - place), $1) < (abs($1 - place), $0) }
+    guard let tokenIndex = tokens.lastIndex(where: { $0.column <= error.column }) else {
+      return nil
+    }
+    let nearbyIndices: Range<Int> = (tokenIndex - 3..<tokenIndex + 4).clamped(to: tokens.indices)
+    let order: [Int] = nearbyIndices.sorted {
+      (abs($0 - tokenIndex), $1) < (abs($1 - tokenIndex), $0)
+    }
     guard order.contains(where: { tokens[$0].firstNonASCII != nil }) else { return nil }
-    for range in order.map({ $0..<$0 + 1 }) + [place..<near.upperBound] {
+    for range in order.map({ $0..<$0 + 1 }) + [tokenIndex..<nearbyIndices.upperBound] {
       for withLetters in [false, true] {
         let parser: Parser = converting(range, withLetters: withLetters)
         guard parser.tokens != tokens else { continue }
         let result: Result<Value, LanguageError> = parser.attempt(read)
-        if case .failure(let later) = result, later.column <= error.column { continue }
+        if case .failure(let newError) = result, newError.column <= error.column { continue }
         return (parser, result)
       }
     }
@@ -61,15 +65,16 @@ extension Parser {
   /// ASCII letters and digits.
   private func converting(_ range: Range<Int>, withLetters: Bool) -> Parser {
     var parser: Parser = self
-    for place in range.reversed() where tokens[place].firstNonASCII != nil {
-      let ascii: [String] = tokens[place].text.unicodeScalars.map { scalar in
+    for tokenIndex in range.reversed() where tokens[tokenIndex].firstNonASCII != nil {
+      let ascii: [String] = tokens[tokenIndex].text.unicodeScalars.map { scalar in
         let letter: Character? = withLetters ? Typography.fullWidth(scalar) : nil
         return Typography.asciiPunctuation(scalar) ?? String(letter ?? Character(scalar))
       }
       var lexer: Lexer = Lexer(
-        ascii.joined(), line: line, firstColumn: tokens[place].column, isLiteral: true)
+        ascii.joined(), line: line, firstColumn: tokens[tokenIndex].column, isLiteral: true)
       guard let parts = try? lexer.tokens() else { continue }
-      parser.tokens[place..<(lexer.hasComment ? parser.tokens.count : place + 1)] = parts[...]
+      parser.tokens[tokenIndex..<(lexer.hasComment ? parser.tokens.count : tokenIndex + 1)] =
+        parts[...]
     }
     return parser
   }
@@ -77,11 +82,13 @@ extension Parser {
   /// Returns the error for a number with a comma, such as `1,5s`; nil for other errors.
   ///
   /// Commas are rejected because `1,500s` is ambiguous.
-  private func decimalComma<Value>(
+  private func decimalCommaError<Value>(
     at error: LanguageError, _ read: Production<Value>
   ) -> LanguageError? {
-    guard let place = tokens.lastIndex(where: { $0.column <= error.column }) else { return nil }
-    for comma in place...place + 1 where comma > 0 && comma + 1 < tokens.count {
+    guard let tokenIndex = tokens.lastIndex(where: { $0.column <= error.column }) else {
+      return nil
+    }
+    for comma in tokenIndex...tokenIndex + 1 where comma > 0 && comma + 1 < tokens.count {
       let (before, after): (Token, Token) = (tokens[comma - 1], tokens[comma + 1])
       guard tokens[comma].kind == .sign, tokens[comma].text == ",",
         naturalNumber(before.text) != nil, after.column == before.column + before.text.count + 1
@@ -108,7 +115,7 @@ extension Parser {
   /// Cyrillic letter in `сrash`.
   private func namingCharacter(in error: LanguageError) -> LanguageError {
     guard let token = tokens.first(where: { $0.column == error.column }),
-      error.problem.contains(token.shown), let scalar = token.firstNonASCII,
+      error.problem.contains(token.quotedExcerpt), let scalar = token.firstNonASCII,
       !scalar.properties.isAlphabetic
         || (scalar >= Self.firstNonLatinLetter && token.text.utf8.contains { $0 < 0x80 })
     else { return error }

@@ -11,9 +11,9 @@ package struct Parser {
   private var index = 0
   /// Whether strings are kept as written instead of being Unicode-normalised, so that a saved
   /// session replays with its original values.
-  var isExact = false
+  var skipsNormalisation = false
   /// The number of operators parsed so far in the current condition.
-  var operators = 0
+  var operatorCount = 0
   /// How many `in PROTOCOL` prefixes the command has so far.
   var nesting: Int = 0
 
@@ -61,13 +61,13 @@ package struct Parser {
   }
 
   /// Consumes the keyword if it is next, and returns whether it was.
-  package mutating func take(_ word: String) -> Bool {
+  package mutating func consume(_ word: String) -> Bool {
     let found = nextIs(word)
     if found { skip() }
     return found
   }
 
-  mutating func take(sign: String) -> Bool {
+  mutating func consume(sign: String) -> Bool {
     let found = nextIs(sign: sign)
     if found { skip() }
     return found
@@ -88,7 +88,7 @@ package struct Parser {
   ) throws(LanguageError) -> Value {
     let token: Token = try word(expected, among: words)
     guard let value = convert(token.text) else {
-      throw parseError("\(token.shown) is not \(noun)", at: token, expected, among: words)
+      throw parseError("\(token.quotedExcerpt) is not \(noun)", at: token, expected, among: words)
     }
     return value
   }
@@ -101,12 +101,12 @@ package struct Parser {
   }
 
   /// Consumes the punctuation token, or throws if it is not next.
-  mutating func need(sign: String, _ expected: String) throws(LanguageError) {
-    if !take(sign: sign) { throw unexpected(expected) }
+  mutating func expect(sign: String, _ expected: String) throws(LanguageError) {
+    if !consume(sign: sign) { throw unexpected(expected) }
   }
 
   /// Throws if any token is left on the line.
-  package func end() throws(LanguageError) {
+  package func expectEnd() throws(LanguageError) {
     if !isAtEnd { throw unexpected("the end of the line") }
   }
 
@@ -116,7 +116,7 @@ package struct Parser {
       return LanguageError(
         line: line, column: endColumn, problem: "the line ends too early", expected: expected)
     }
-    return parseError("unexpected \(next.shown)", at: next, expected, among: words)
+    return parseError("unexpected \(next.quotedExcerpt)", at: next, expected, among: words)
   }
 
   /// Returns an error at the token, suggesting the closest match among `words`.

@@ -14,7 +14,7 @@ package struct Token: Hashable, Sendable {
   package let column: Int
 
   /// The token's excerpt in quotation marks, for error messages.
-  package var shown: String { "\"\(excerpt)\"" }
+  package var quotedExcerpt: String { "\"\(excerpt)\"" }
 
   /// The token's text, truncated if it is long.
   var excerpt: String {

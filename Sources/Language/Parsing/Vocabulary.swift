@@ -42,9 +42,10 @@ package struct Vocabulary: Hashable, Sendable {
   }
 
   /// Returns the replica that the word names if it is outside this cluster, such as R9 when n = 4.
-  package func stranger(named word: String) -> ReplicaID? {
+  package func outsideReplica(named word: String) -> ReplicaID? {
     Self.number(in: word, after: "r").flatMap {
-      (replicaCount..<max(replicaCount, Forgery.nameCount)).contains($0) ? ReplicaID($0) : nil
+      (replicaCount..<max(replicaCount, Forgery.claimableIDCount)).contains($0)
+        ? ReplicaID($0) : nil
     }
   }
 

@@ -19,7 +19,7 @@ extension WatchExpression.Quantity {
     case .executed: "executed"
     case .status: "status"
     case .phase(let n): "phase \(n.number)"
-    case .value(let key): "holds \(written(key))"
+    case .value(let key): "holds \(quotedIfNeeded(key))"
     }
   }
 }
@@ -31,8 +31,8 @@ extension WatchExpression.Value {
     // A ballot, or a view of a later epoch, is written as 1.2; other numbers are unchanged.
     case .number(let number): View(number).name
     case .status(let status): status.rawValue
-    case .milestone(let milestone): milestone?.word ?? "not proposed"
-    case .text(let text): text.map(written) ?? "nothing"
+    case .milestone(let milestone): milestone?.name ?? "not proposed"
+    case .text(let text): text.map(quotedIfNeeded) ?? "nothing"
     }
   }
 }
@@ -40,7 +40,11 @@ extension WatchExpression.Value {
 extension NavigationTarget {
   /// The target in command syntax, such as `view`, `at R2` or `change R1 view`.
   package var text: String {
-    if case .change(let watchExpression) = self { "\(word) \(watchExpression.text)" } else { word }
+    if case .change(let watchExpression) = self {
+      "\(keyword) \(watchExpression.text)"
+    } else {
+      keyword
+    }
   }
 }
 
@@ -65,10 +69,11 @@ extension Parser {
       case "executed": quantity = .executed
       case "phase": quantity = .phase(try sequence())
       case "holds":
-        quantity = .value(key: try text("a key, such as x", longest: Operation.longestText))
+        quantity = .value(key: try text("a key, such as x", longest: Operation.maxTextLength))
       default:
         throw parseError(
-          "\(token.shown) cannot be watched", at: token, expected, among: watchExpressionWords)
+          "\(token.quotedExcerpt) cannot be watched", at: token, expected,
+          among: watchExpressionWords)
       }
     }
     return WatchExpression(replica, quantity)

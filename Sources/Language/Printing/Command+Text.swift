@@ -17,9 +17,9 @@ extension Command {
     case .alter(let message, let alteration): "alter \(message.text) \(alteration.text)"
     case .each(let action, let pattern): "\(action.rawValue) each \(pattern.text)"
     case .ifAny(let command): "\(command.text) if any"
-    case .among(let protocols, let command): "\(Language.among(protocols)) \(command.text)"
+    case .among(let protocols, let command): "\(Language.protocolPrefix(protocols)) \(command.text)"
     case .request(let client, let operation): "request \(client) \(operation.text)"
-    case .load(let pause): "load \(pause?.text ?? "off")"
+    case .load(let interval): "load \(interval?.text ?? "off")"
     case .crash(let replica): "crash \(replica)"
     case .restart(let replica): "restart \(replica)"
     case .restartEmpty(let replica): "restart \(replica) amnesia"
@@ -43,10 +43,10 @@ extension Command {
     case .twin(let replica, let groups):
       "twin \(replica) " + groups.map(Self.group).joined(separator: " | ")
     case .silence(let replica): "silence \(replica)"
-    case .equivocate(let replica, let how): "equivocate \(replica)\(how.text)"
-    case .misbehave(let replica, let misconduct): "misbehave \(replica) \(misconduct.text)"
+    case .equivocate(let replica, let equivocation): "equivocate \(replica)\(equivocation.text)"
+    case .misbehave(let replica, let fault): "misbehave \(replica) \(fault.text)"
     case .honest(let replica): "honest \(replica)"
-    case .misbehaveClient(let client, let how): "misbehave \(client) \(how.text)"
+    case .misbehaveClient(let client, let fault): "misbehave \(client) \(fault.text)"
     case .honestClient(let client): "honest \(client)"
     case .forge(let forgery): "forge \(forgery.text)"
     }
@@ -83,25 +83,25 @@ extension Forgery.Content {
     case .prepare(let view, let n, let digest): "PREPARE \(view) \(n) \(digest.text)"
     case .commit(let view, let n, let digest): "COMMIT \(view) \(n) \(digest.text)"
     case .checkpoint(let n, let digest): "CHECKPOINT \(n) \(digest.text)"
-    case .reply(let view, let name, let result): "REPLY \(view) \(name) \(written(result))"
+    case .reply(let view, let name, let result): "REPLY \(view) \(name) \(quotedIfNeeded(result))"
     case .viewChange(let view, let checkpoint, let proofs):
       "VIEW-CHANGE \(view)" + (checkpoint?.text ?? "")
         + proofs.map { " prepared \($0.sequence) \($0.view) \($0.digest.text)" }.joined()
     case .newView(let view, let members, let emptyO):
-      "NEW-VIEW \(view)" + Self.from(members) + (emptyO ? " empty" : "")
+      "NEW-VIEW \(view)" + Self.fromClause(members) + (emptyO ? " empty" : "")
     case .status(let view): "STATUS \(view)"
     case .fetch(let n, let digest): "FETCH \(n) \(digest.text)"
     case .data(let n, let digest): "DATA \(n) \(digest.text)"
     case .dataState(let n): "DATA state \(n)"
     case .decided(let n, let digest): "DECIDED \(n) \(digest.text)"
-    case .told(let kind, let told): "\(kind.rawValue) \(told.text)"
+    case .told(let kind, let fields): "\(kind.rawValue) \(fields.text)"
     case .epoch(let epoch, let members, let signers):
-      "EPOCH \(epoch)" + members.map { " \($0)" }.joined() + Self.from(signers)
+      "EPOCH \(epoch)" + members.map { " \($0)" }.joined() + Self.fromClause(signers)
     }
   }
 
   /// Returns a clause such as ` from R0 R1 R2`; empty if there are no members.
-  fileprivate static func from(_ members: [ReplicaID]) -> String {
+  fileprivate static func fromClause(_ members: [ReplicaID]) -> String {
     (members.isEmpty ? "" : " from") + members.map { " \($0)" }.joined()
   }
 }
@@ -120,7 +120,7 @@ extension Forgery.ClaimedCheckpoint {
   /// The checkpoint in scenario syntax with a leading space, such as ` stable n10 bogus from R0 R1
   /// R2`.
   fileprivate var text: String {
-    " stable \(sequence) \(digest.text)" + Forgery.Content.from(signers)
+    " stable \(sequence) \(digest.text)" + Forgery.Content.fromClause(signers)
   }
 }
 
@@ -142,7 +142,7 @@ extension Alteration {
     case .sequence(let n): "n \(n.number)"
     case .digest(let name): "digest \(name.text)"
     case .sender(let replica): "sender \(replica)"
-    case .result(let result): "result \(written(result))"
+    case .result(let result): "result \(quotedIfNeeded(result))"
     case .withheld: "drop"
     case .repeated(let duration): "repeat \(duration.text)"
     case .stale: "stale"
@@ -161,8 +161,8 @@ extension TimeCommand {
     case .back(let count): "back \(count)"
     case .backFor(let time): "back \(time.text)"
     case .backUntil(let condition): "back until \(condition.text)"
-    case .next(let landmark): "next \(landmark.text)"
-    case .previous(let landmark): "back \(landmark.text)"
+    case .next(let target): "next \(target.text)"
+    case .previous(let target): "back \(target.text)"
     case .goTo(nil, nil): "goto end"
     // A branch name that looks like a time, such as `2s`, needs the unambiguous long form.
     case .goTo(nil, let name?):

@@ -3,69 +3,69 @@ package import Simulation
 
 extension Condition {
   /// The precedence of the operators, from lowest to highest.
-  private enum Binding: Int { case among, or, and, not }
+  private enum Precedence: Int { case among, or, and, not }
 
   /// The condition in scenario syntax, which parses back to the same condition.
   package var text: String { text(within: .among) }
 
   /// Prints the condition, in parentheses if its operator has lower precedence than `outer`.
-  private func text(within outer: Binding) -> String {
+  private func text(within outer: Precedence) -> String {
     switch self {
-    case .or(let one, let other):
-      let text = "\(one.text(within: .or)) or \(other.text(within: .and))"
+    case .or(let left, let right):
+      let text = "\(left.text(within: .or)) or \(right.text(within: .and))"
       return outer == .or || outer == .among ? text : "(\(text))"
-    case .and(let one, let other):
-      let text = "\(one.text(within: .and)) and \(other.text(within: .not))"
+    case .and(let left, let right):
+      let text = "\(left.text(within: .and)) and \(right.text(within: .not))"
       return outer == .not ? "(\(text))" : text
     case .not(let condition): return "not \(condition.text(within: .not))"
     case .among(let protocols, let condition):
       // An `in` prefix applies to everything after it, so it needs parentheses inside any other
       // operator.
-      let text = "\(Language.among(protocols)) \(condition.text(within: .among))"
+      let text = "\(Language.protocolPrefix(protocols)) \(condition.text(within: .among))"
       return outer == .among ? text : "(\(text))"
-    default: return sentence
+    default: return simpleText
     }
   }
 
   /// The text of a condition that has no operators.
-  private var sentence: String { sentence(with: "") }
+  private var simpleText: String { simpleText(with: "") }
 
   /// Prints a condition that has no operators, inserting `prefix` before a phase, view or
   /// checkpoint keyword.
-  private func sentence(with word: String) -> String {
+  private func simpleText(with prefix: String) -> String {
     switch self {
     case .phase(let phase, let n, let digest, let scope):
-      scope.around(word + "\(phase.word) \(n.number)\(Self.suffix(digest?.text))")
+      scope.qualifying(prefix + "\(phase.word) \(n.number)\(Self.suffix(digest?.text))")
     case .tentative(let n, let digest, let scope):
-      scope.around("tentative \(n.number)\(Self.suffix(digest?.text))")
+      scope.qualifying("tentative \(n.number)\(Self.suffix(digest?.text))")
     case .rolledBack(let n, let digest, let scope):
-      scope.around("rolled-back \(n.number)\(Self.suffix(digest?.text))")
+      scope.qualifying("rolled-back \(n.number)\(Self.suffix(digest?.text))")
     case .executed(let n, let digest, let scope):
-      scope.around("executed \(n.number)\(Self.suffix(digest?.text))")
-    case .view(let view, let scope): scope.around(word + "view \(view.name)")
-    case .changing(let view, let scope): scope.around(word + "changing \(view.name)")
-    case .stable(let n, let scope): scope.around(word + "stable \(n.number)")
+      scope.qualifying("executed \(n.number)\(Self.suffix(digest?.text))")
+    case .view(let view, let scope): scope.qualifying(prefix + "view \(view.name)")
+    case .changing(let view, let scope): scope.qualifying(prefix + "changing \(view.name)")
+    case .stable(let n, let scope): scope.qualifying(prefix + "stable \(n.number)")
     case .value(let key, let value, let scope):
-      scope.around("holds \(written(key)) \(written(value))")
+      scope.qualifying("holds \(quotedIfNeeded(key)) \(quotedIfNeeded(value))")
     case .accepted(let name, let result):
-      "\(name) accepted\(Self.suffix(result.map(written)))"
+      "\(name) accepted\(Self.suffix(result.map(quotedIfNeeded)))"
     case .crashed(let replica): "\(replica) crashed"
     case .faulty(let replica): "\(replica) faulty"
     case .measure(let measure, let relation, let number, let scope):
-      scope.around(
+      scope.qualifying(
         "\(measure.rawValue) \(relation.rawValue) "
           + (measure == .view || measure == .changing ? View(number).name : "\(number)"))
-    case .refused(let rule, let scope): scope.around("refused \(rule.name)")
-    case .notYet(let rule, let scope): scope.around("not yet \(rule.name)")
-    case .nothingNew(let rule, let scope): scope.around("nothing new \(rule.name)")
-    case .acceptedRule(let rule, let scope): scope.around("accepted \(rule.name)")
+    case .refused(let rule, let scope): scope.qualifying("refused \(rule.name)")
+    case .notYet(let rule, let scope): scope.qualifying("not yet \(rule.name)")
+    case .nothingNew(let rule, let scope): scope.qualifying("nothing new \(rule.name)")
+    case .acceptedRule(let rule, let scope): scope.qualifying("accepted \(rule.name)")
     case .sent(let pattern, let relation, let number):
-      Self.sent(pattern)
+      Self.sentText(pattern)
         + (relation == .atLeast && number == 1 ? "" : " \(relation.rawValue) \(number)")
-    case .contains(let set, nil, _, let scope): scope.around("\(set.rawValue) empty")
+    case .contains(let set, nil, _, let scope): scope.qualifying("\(set.rawValue) empty")
     case .contains(let set, let entry?, let digest, let scope):
-      scope.around("\(set.rawValue) \(entry.text)\(Self.suffix(digest?.text))")
-    case .disk(let inner): inner.sentence(with: "disk ")
+      scope.qualifying("\(set.rawValue) \(entry.text)\(Self.suffix(digest?.text))")
+    case .disk(let inner): inner.simpleText(with: "disk ")
     case .timer(let owner, let name): "\(owner) timer \(name.word)"
     case .violated(let invariant): "violated\(Self.suffix(invariant?.name))"
     case .idle: "idle"
@@ -76,10 +76,10 @@ extension Condition {
 
   /// Prints a `sent` condition without its count, as in `R1 sent VIEW-CHANGE v2` or `sent COMMIT
   /// R1>R2`.
-  private static func sent(_ pattern: LinkPattern) -> String {
+  private static func sentText(_ pattern: LinkPattern) -> String {
     let kind = pattern.only.kind.map { " \($0.rawValue)" } ?? ""
-    let isFromOne = pattern == LinkPattern(from: pattern.from, to: nil, only: pattern.only)
-    if isFromOne, pattern.from != nil || !kind.isEmpty {
+    let isToAnyRecipient = pattern == LinkPattern(from: pattern.from, to: nil, only: pattern.only)
+    if isToAnyRecipient, pattern.from != nil || !kind.isEmpty {
       let sender = pattern.from.map { "\($0) " } ?? ""
       return "\(sender)sent\(kind)\(pattern.only.suffix)"
     }
@@ -91,7 +91,7 @@ extension Condition {
 
 extension Scope {
   /// Adds this scope to a condition's text, as a leading replica name or a trailing `at` clause.
-  fileprivate func around(_ sentence: String) -> String {
+  fileprivate func qualifying(_ sentence: String) -> String {
     switch self {
     case .replica(let replica): "\(replica) \(sentence)"
     case .allCorrect: "\(sentence) at all correct"

@@ -4,7 +4,7 @@ package import Simulation
 extension FaultSpecification {
   /// The fault in scenario syntax, such as `withhold COMMIT to R1,R2 n 1..3 v 0`.
   package var text: String {
-    kind.word + (parameter.map { " \($0.text)" } ?? "") + target.text
+    kind.keyword + (parameter.map { " \($0.text)" } ?? "") + target.text
   }
 }
 

@@ -15,11 +15,11 @@ extension Operation {
   /// The operation in scenario syntax, with quotation marks where needed, such as `append x "a b"`.
   package var text: String {
     switch self {
-    case .put(let key, let value): "put \(written(key)) \(written(value))"
-    case .add(let key, let amount): "add \(written(key)) \(amount)"
-    case .append(let key, let value): "append \(written(key)) \(written(value))"
-    case .get(let key): "get \(written(key))"
-    case .delete(let key): "delete \(written(key))"
+    case .put(let key, let value): "put \(quotedIfNeeded(key)) \(quotedIfNeeded(value))"
+    case .add(let key, let amount): "add \(quotedIfNeeded(key)) \(amount)"
+    case .append(let key, let value): "append \(quotedIfNeeded(key)) \(quotedIfNeeded(value))"
+    case .get(let key): "get \(quotedIfNeeded(key))"
+    case .delete(let key): "delete \(quotedIfNeeded(key))"
     case .members(let change): change.description
     }
   }

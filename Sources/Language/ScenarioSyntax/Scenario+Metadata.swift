@@ -5,7 +5,7 @@ extension Scenario {
     /// The lesson's intended audience, from the `audience` line.
     package var audience: String?
     /// The lessons to complete first, from a line such as `needs 1-normal-case`.
-    package var needs: [String] = []
+    package var prerequisites: [String] = []
     /// The sections of the PBFT paper that the lesson covers, from a line such as `section 4.2
     /// 4.4`.
     package var sections: [String] = []
@@ -15,11 +15,11 @@ extension Scenario {
     package var minutes: Int?
 
     package init(
-      audience: String? = nil, needs: [String] = [], sections: [String] = [],
+      audience: String? = nil, prerequisites: [String] = [], sections: [String] = [],
       topics: [CourseTopic] = [],
       minutes: Int? = nil
     ) {
-      (self.audience, self.needs, self.sections) = (audience, needs, sections)
+      (self.audience, self.prerequisites, self.sections) = (audience, prerequisites, sections)
       (self.topics, self.minutes) = (topics, minutes)
     }
 
@@ -27,7 +27,8 @@ extension Scenario {
     var text: [String] {
       [
         audience.map { "audience \(quoted($0))" },
-        needs.isEmpty ? nil : "needs \(needs.map(written).joined(separator: " "))",
+        prerequisites.isEmpty
+          ? nil : "needs \(prerequisites.map(quotedIfNeeded).joined(separator: " "))",
         sections.isEmpty ? nil : "section \(sections.joined(separator: " "))",
         topics.isEmpty ? nil : "topic \(topics.map(\.word).joined(separator: " "))",
         minutes.map { "minutes \($0)" },
@@ -37,7 +38,7 @@ extension Scenario {
 }
 
 /// The keywords that start a scenario's metadata lines.
-let aboutWords = ["audience", "needs", "section", "topic", "minutes"]
+let metadataWords = ["audience", "needs", "section", "topic", "minutes"]
 
 /// The sections of the paper that describe the protocol.
 private let sectionsOfPaper = [
@@ -46,25 +47,26 @@ private let sectionsOfPaper = [
 
 extension Parser {
   /// Parses a metadata line into `metadata`; returns false if the line is of another kind.
-  mutating func about(_ about: inout Scenario.Metadata) throws(LanguageError) -> Bool {
+  mutating func metadata(_ about: inout Scenario.Metadata) throws(LanguageError) -> Bool {
     guard let first = next, first.kind == .word else { return false }
     let word = first.text.lowercased()
-    guard aboutWords.contains(word) else { return false }
+    guard metadataWords.contains(word) else { return false }
     skip()
-    let isSaid =
+    let isAlreadySet =
       switch word {
       case "audience": about.audience != nil
-      case "needs": !about.needs.isEmpty
+      case "needs": !about.prerequisites.isEmpty
       case "section": !about.sections.isEmpty
       case "topic": !about.topics.isEmpty
       default: about.minutes != nil
       }
-    if isSaid { throw parseError("the scenario has more than one `\(word)` line", at: first) }
+    if isAlreadySet { throw parseError("the scenario has more than one `\(word)` line", at: first) }
     switch word {
     case "audience": about.audience = try narration()
     case "needs":
       repeat {
-        about.needs.append(try text("the name of a lesson, such as 1-normal-case", longest: 100))
+        about.prerequisites.append(
+          try text("the name of a lesson, such as 1-normal-case", longest: 100))
       } while !isAtEnd
     case "section":
       repeat { about.sections.append(try section()) } while !isAtEnd
@@ -73,7 +75,8 @@ extension Parser {
     default:
       let token = try self.word("a number of minutes")
       guard let minutes = naturalNumber(token.text), (1...600).contains(minutes) else {
-        throw parseError("\(token.shown) is not a valid number of minutes", at: token, "1 to 600")
+        throw parseError(
+          "\(token.quotedExcerpt) is not a valid number of minutes", at: token, "1 to 600")
       }
       about.minutes = minutes
     }
@@ -93,7 +96,8 @@ extension Parser {
     let token = try word(expected, among: sectionsOfPaper)
     guard sectionsOfPaper.contains(token.text) else {
       throw parseError(
-        "\(token.shown) is not one of the paper's sections on the protocol", at: token, expected,
+        "\(token.quotedExcerpt) is not one of the paper's sections on the protocol", at: token,
+        expected,
         among: sectionsOfPaper
       )
     }

@@ -22,7 +22,7 @@ extension Scenario {
 extension Scenario.Statement {
   /// Parses one line of a scenario's body; header lines such as `title` and `world` are rejected.
   package init(parsing text: String, in vocabulary: Vocabulary) throws(LanguageError) {
-    self = try Parser(text, in: vocabulary).whole { parser throws(LanguageError) in
+    self = try Parser(text, in: vocabulary).parseLine { parser throws(LanguageError) in
       try parser.statement()
     }
   }
@@ -30,19 +30,19 @@ extension Scenario.Statement {
 
 /// The first words of the lines that only a scenario can contain.
 let scenarioWords =
-  ["title", "world", "compare", "beside", "expect", "control", "say", "stop"] + aboutWords
+  ["title", "world", "compare", "beside", "expect", "control", "say", "stop"] + metadataWords
   + lessonWords
 
 extension Parser {
   mutating func statement() throws(LanguageError) -> Scenario.Statement {
-    if take("expect") { return .expect(try condition()) }
-    if take("control") { return .control(try condition()) }
-    if take("say") { return .say(try narration()) }
-    if take("stop") { return .stop(isAtEnd ? nil : try narration()) }
+    if consume("expect") { return .expect(try condition()) }
+    if consume("control") { return .control(try condition()) }
+    if consume("say") { return .say(try narration()) }
+    if consume("stop") { return .stop(isAtEnd ? nil : try narration()) }
     if let line = try lessonLine() { return .lesson(line) }
-    if nextIsTime { return .time(try timeCommand()) }
+    if nextIsTimeCommand { return .time(try timeCommand()) }
     if let next, next.kind == .word {
-      try checkIsOfPage(next)
+      try rejectSessionKeyword(next)
       let word = next.text.lowercased()
       // `compare` alone is the key action for two branches, which the command prompt handles.
       if word == "compare", let name = second,
@@ -52,7 +52,7 @@ extension Parser {
           "`compare` with protocol names belongs at the top of a scenario file; "
             + "the `compare` action for two branches takes no names", at: next)
       }
-      if ["title", "world", "beside"].contains(word) || aboutWords.contains(word) {
+      if ["title", "world", "beside"].contains(word) || metadataWords.contains(word) {
         throw parseError("`\(word)` belongs at the top of a scenario file", at: next)
       }
       try checkIsCommand(next, or: scenarioWords)
@@ -66,9 +66,9 @@ extension Parser {
   func checkIsCommand(_ token: Token, or words: [String]) throws(LanguageError) {
     if !commandWords.contains(token.text.lowercased()) {
       throw parseError(
-        "unknown command \(token.shown)", at: token, "a command: step, run, deliver, …",
+        "unknown command \(token.quotedExcerpt)", at: token, "a command: step, run, deliver, …",
         among: commandWords + timeWords + words
-      ).marked(.unknownCommand)
+      ).withKind(.unknownCommand)
     }
   }
 

@@ -34,7 +34,7 @@ package struct Scenario: Hashable, Sendable {
   }
 
   package var title: String?
-  package var about: Metadata
+  package var metadata: Metadata
   package var configuration: Configuration
   /// `beside pbft vr paxos`: the protocols after the first, whose clusters receive the same
   /// commands.
@@ -44,12 +44,12 @@ package struct Scenario: Hashable, Sendable {
   package var session: Session?
 
   package init(
-    title: String? = nil, about: Metadata = Metadata(),
+    title: String? = nil, metadata: Metadata = Metadata(),
     configuration: Configuration = Configuration(),
     lines: [Line], session: Session? = nil
   ) {
     self.title = title
-    self.about = about
+    self.metadata = metadata
     self.configuration = configuration
     self.lines = lines
     self.session = session
@@ -59,10 +59,10 @@ package struct Scenario: Hashable, Sendable {
   package init(
     title: String? = nil, configuration: Configuration = Configuration(), statements: [Statement]
   ) {
-    let before = title == nil ? 2 : 3
+    let firstLineNumber = title == nil ? 2 : 3
     self.init(
       title: title, configuration: configuration,
-      lines: statements.enumerated().map { Line($0.offset + before, $0.element) })
+      lines: statements.enumerated().map { Line($0.offset + firstLineNumber, $0.element) })
   }
 
   package var statements: [Statement] { lines.map(\.statement) }
@@ -75,7 +75,7 @@ package struct Scenario: Hashable, Sendable {
 
   /// The number of points at which the lesson pauses, including the end of the scenario.
   package var stopCount: Int {
-    let isEndAStop = statements.last { !$0.isPart }?.isStop == true
+    let isEndAStop = statements.last { !$0.belongsToPreviousStop }?.isStop == true
     return statements.count(where: \.isStop) + (isEndAStop ? 0 : 1)
   }
 
@@ -83,7 +83,7 @@ package struct Scenario: Hashable, Sendable {
   package var text: String {
     var lines: [String] = []
     if let title { lines.append("title \(quoted(title))") }
-    lines += about.text
+    lines += metadata.text
     if !otherProtocols.isEmpty {
       let names = [configuration.settings.protocol] + otherProtocols
       lines.append("beside " + names.map(\.rawValue).joined(separator: " "))
@@ -121,5 +121,7 @@ extension Scenario.Statement {
 
   /// Whether the statement adds to the lesson's preceding stop, such as a question or task, instead
   /// of preparing the next one.
-  package var isPart: Bool { if case .lesson(let line) = self { line.isPart } else { false } }
+  package var belongsToPreviousStop: Bool {
+    if case .lesson(let line) = self { line.belongsToPreviousStop } else { false }
+  }
 }

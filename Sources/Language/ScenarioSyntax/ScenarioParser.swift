@@ -28,22 +28,22 @@ package struct ScenarioParser: Sendable {
     guard !line.isEmpty else { return }
     guard let heading = scenario.session?.heading else {
       do throws(LanguageError) {
-        return try readPage(line, number)
+        return try readScenarioLine(line, number)
       } catch {
         throw advice(error, line, scenario.configuration)
       }
     }
-    let found: (entry: Session.Entry?, hasComment: Bool)
+    let parsed: (entry: Session.Entry?, hasComment: Bool)
     do throws(LanguageError) {
-      found = try heading.entry(in: line, number: number, vocabulary)
+      parsed = try heading.entry(in: line, number: number, vocabulary)
     } catch {
       guard !hasEnding else { throw error }
       scenario.session?.ignoredLine = Session.IgnoredLine(number, line)
       return
     }
-    if found.hasComment { hasComments = true }
-    guard let entry = found.entry else { return }
-    guard hasEnding || found.hasComment || entry.isComplete(as: line, in: vocabulary) else {
+    if parsed.hasComment { hasComments = true }
+    guard let entry = parsed.entry else { return }
+    guard hasEnding || parsed.hasComment || entry.isComplete(as: line, in: vocabulary) else {
       scenario.session?.ignoredLine = Session.IgnoredLine(number, line)
       return
     }
@@ -67,17 +67,18 @@ package struct ScenarioParser: Sendable {
       expected: "at most \(TextLimits.commandCount / 1_000_000) million")
   }
 
-  private mutating func readPage(_ line: String, _ number: Int) throws(LanguageError) {
+  private mutating func readScenarioLine(_ line: String, _ number: Int) throws(LanguageError) {
     let parser: Parser = try Parser(line, in: vocabulary, line: number)
     if parser.hasComment { hasComments = true }
     guard let first = parser.next else { return }
     // The parser may try a line several times, so the scenario is changed only after parsing
     // succeeds.
-    switch try parser.whole({ parser throws(LanguageError) in try pageLine(&parser, first) }) {
+    switch try parser.parseLine({ parser throws(LanguageError) in try scenarioLine(&parser, first) }
+    ) {
     case .title(let title): scenario.title = title
-    case .about(let about): scenario.about = about
+    case .metadata(let metadata): scenario.metadata = metadata
     case .compare(let names):
-      scenario.configuration = scenario.configuration.playing(names[0])
+      scenario.configuration = scenario.configuration.adapted(to: names[0])
       scenario.otherProtocols = Array(names.dropFirst())
     case .world(let configuration): (scenario.configuration, isWorldSet) = (configuration, true)
     case .statement(let statement):
@@ -92,28 +93,29 @@ package struct ScenarioParser: Sendable {
   /// A parsed line of the scenario, or the heading that starts the saved session after it.
   private enum ParsedLine {
     case title(String)
-    case about(Scenario.Metadata)
+    case metadata(Scenario.Metadata)
     case compare([ReplicationProtocol])
     case world(Configuration)
     case statement(Scenario.Statement)
     case heading(Session.Heading)
   }
 
-  private func pageLine(_ parser: inout Parser, _ first: Token) throws(LanguageError) -> ParsedLine
+  private func scenarioLine(_ parser: inout Parser, _ first: Token) throws(LanguageError)
+    -> ParsedLine
   {
-    if parser.take("session") { return .heading(try parser.heading()) }
-    if parser.take("title") {
+    if parser.consume("session") { return .heading(try parser.heading()) }
+    if parser.consume("title") {
       if scenario.title != nil {
         throw parser.parseError("the scenario already has a title", at: first)
       }
       return .title(try parser.narration())
     }
-    var about: Scenario.Metadata = scenario.about
-    if try parser.about(&about) { return .about(about) }
-    if parser.take("compare") || parser.take("beside") {
+    var metadata: Scenario.Metadata = scenario.metadata
+    if try parser.metadata(&metadata) { return .metadata(metadata) }
+    if parser.consume("compare") || parser.consume("beside") {
       return .compare(try comparedProtocols(&parser, first))
     }
-    guard parser.take("world") else { return .statement(try parser.statement()) }
+    guard parser.consume("world") else { return .statement(try parser.statement()) }
     if isWorldSet { throw parser.parseError("the scenario already has a `world` line", at: first) }
     if !scenario.lines.allSatisfy(\.isNarration) {
       throw parser.parseError(

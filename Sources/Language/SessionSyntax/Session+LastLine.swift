@@ -9,7 +9,7 @@ extension Session {
 
     init(_ number: Int, _ line: String) {
       self.number = number
-      beginning = String(line.unicodeScalars.prefix { !$0.disturbsLine }.prefix(60))
+      beginning = String(line.unicodeScalars.prefix { !$0.isLayoutControl }.prefix(60))
     }
 
     package var warning: String {

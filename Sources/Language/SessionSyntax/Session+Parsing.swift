@@ -15,9 +15,9 @@ extension Session.Heading {
   ) throws(LanguageError) -> (entry: Session.Entry?, hasComment: Bool) {
     func read(isLiteral: Bool) throws(LanguageError) -> (Session.Entry?, Bool) {
       var parser: Parser = try Parser(line, in: vocabulary, line: number, isLiteral: isLiteral)
-      parser.isExact = true
+      parser.skipsNormalisation = true
       guard !parser.isAtEnd else { return (nil, parser.hasComment) }
-      let entry: Session.Entry = try parser.whole { parser throws(LanguageError) in
+      let entry: Session.Entry = try parser.parseLine { parser throws(LanguageError) in
         try parser.entry()
       }
       return (entry, parser.hasComment)
@@ -36,7 +36,7 @@ extension Parser {
     let expected = "the format version, such as \(Session.version)"
     let token = try word(expected)
     guard let version = naturalNumber(token.text) else {
-      throw parseError("\(token.shown) is not a version number", at: token, expected)
+      throw parseError("\(token.quotedExcerpt) is not a version number", at: token, expected)
     }
     // Check the version first, because a later format may define the rest of the line differently.
     guard (1...Session.version).contains(version) else {
@@ -48,35 +48,36 @@ extension Parser {
       "the program version in quotation marks, such as \"0.4\"", longest: longestVersion)
     var engine: Int?
     if version > 1 {
-      if !take("engine") { throw unexpected("engine \(engineRevision)", among: ["engine"]) }
+      if !consume("engine") { throw unexpected("engine \(engineRevision)", among: ["engine"]) }
       engine = try stepNumber("the engine revision, such as \(engineRevision)")
     }
-    let own = vocabulary.protocol
-    let place = next ?? token
-    let played = isAtEnd ? .pbft : try protocolName()
-    guard played == own else {
+    let scenarioProtocol = vocabulary.protocol
+    let protocolToken = next ?? token
+    let recordedProtocol = isAtEnd ? .pbft : try protocolName()
+    guard recordedProtocol == scenarioProtocol else {
       throw parseError(
-        "this session was recorded with \(played.name), but its scenario uses "
-          + own.name, at: place, "world protocol=\(played.rawValue)")
+        "this session was recorded with \(recordedProtocol.name), but its scenario uses "
+          + scenarioProtocol.name, at: protocolToken, "world protocol=\(recordedProtocol.rawValue)")
     }
-    return Session.Heading(version: version, program: program, engine: engine, protocol: played)
+    return Session.Heading(
+      version: version, program: program, engine: engine, protocol: recordedProtocol)
   }
 
   /// Parses one line of a saved session.
   mutating func entry() throws(LanguageError) -> Session.Entry {
-    if take("state") { return .state(step: try stepNumber(), try stateHash()) }
-    if take("check") { return .check(try eventCheck()) }
-    if take("checksum") { return .checksum(try stateHash()) }
-    if take("skipped") { return .skipped(try command()) }
-    if let first = next, take("session") {
+    if consume("state") { return .state(step: try stepNumber(), try stateHash()) }
+    if consume("check") { return .check(try eventCheck()) }
+    if consume("checksum") { return .checksum(try stateHash()) }
+    if consume("skipped") { return .skipped(try command()) }
+    if let first = next, consume("session") {
       let heading: Session.Heading = try heading()
       if heading.version == 1 {
         throw parseError("the file already has a `session` line", at: first)
       }
       return .heading(heading)
     }
-    if take("reached") { return .reached(try stepNumber("a stop number, such as 3")) }
-    if nextIsTime { return .time(try timeCommand()) }
+    if consume("reached") { return .reached(try stepNumber("a stop number, such as 3")) }
+    if nextIsTimeCommand { return .time(try timeCommand()) }
     if let next, next.kind == .word {
       let word = next.text.lowercased()
       if scenarioWords.contains(word) {
@@ -105,7 +106,7 @@ extension Parser {
   }
 
   /// Throws if the token is a keyword that is valid only in a saved session.
-  func checkIsOfPage(_ token: Token) throws(LanguageError) {
+  func rejectSessionKeyword(_ token: Token) throws(LanguageError) {
     if sessionWords.contains(token.text.lowercased()) {
       throw parseError(
         "`\(token.text.lowercased())` is only allowed in a saved session", at: token,

@@ -8,7 +8,7 @@ extension Configuration {
     guard let first = parser.next else {
       throw parser.unexpected("a setting such as n=7")
     }
-    self = try parser.whole { parser throws(LanguageError) in
+    self = try parser.parseLine { parser throws(LanguageError) in
       try parser.settings(base: base, at: first)
     }
   }
@@ -33,39 +33,41 @@ extension Parser {
   ) throws(LanguageError) -> Configuration {
     var configuration = base
     // Apply `protocol=` first, wherever it is in the line, because the other settings depend on it.
-    if let named = try protocolAhead(), named != base.settings.protocol {
-      configuration.settings = Settings(of: named, like: base.settings)
+    if let newProtocol = try protocolAhead(), newProtocol != base.settings.protocol {
+      configuration.settings = Settings(of: newProtocol, like: base.settings)
     }
-    var seen: [Token] = []
+    var settingTokens: [Token] = []
     while let token = next {
       // The `compat` setting exists only for old files, so menus and completion do not offer it.
-      if take("compat") {
-        try need(sign: "=", "= after compat")
-        configuration.settings.compatibility = try release(having: configuration.settings.protocol)
+      if consume("compat") {
+        try expect(sign: "=", "= after compat")
+        configuration.settings.compatibility = try release(
+          supporting: configuration.settings.protocol)
         continue
       }
       let settingWords = Setting.all(in: configuration.settings.protocol).map(\.word)
       let expected = "a setting: \(settingWords.joined(separator: ", "))"
       guard token.kind == .word, let setting = Setting(named: token.text) else {
         throw token.kind == .word
-          ? parseError("unknown setting \(token.shown)", at: token, expected, among: settingWords)
+          ? parseError(
+            "unknown setting \(token.quotedExcerpt)", at: token, expected, among: settingWords)
           : unexpected(expected)
       }
       skip()
-      if seen.contains(where: { Setting(named: $0.text) == setting }) {
+      if settingTokens.contains(where: { Setting(named: $0.text) == setting }) {
         throw parseError("\(setting.word) is set twice", at: token)
       }
-      seen.append(token)
-      let known = configuration.settings.protocol
-      if let reason = setting.needless(in: known) {
+      settingTokens.append(token)
+      let replicationProtocol = configuration.settings.protocol
+      if let reason = setting.inapplicableReason(in: replicationProtocol) {
         throw parseError(
-          "\(known.name) has no \(setting.word) setting: \(reason)", at: token)
+          "\(replicationProtocol.name) has no \(setting.word) setting: \(reason)", at: token)
       }
-      try need(sign: "=", "= after \(setting.word)")
+      try expect(sign: "=", "= after \(setting.word)")
       try set(setting, in: &configuration)
     }
     // Limit the window W to the log size, unless the line sets W explicitly.
-    if !seen.contains(where: { Setting(named: $0.text) == .assignAhead }) {
+    if !settingTokens.contains(where: { Setting(named: $0.text) == .assignAhead }) {
       let settings = configuration.settings
       configuration.settings.assignAhead = max(1, min(settings.assignAhead, settings.logSize))
     }
@@ -73,12 +75,12 @@ extension Parser {
     if case .permuted = configuration.settings.primaries {
       configuration.settings.primaries = .permuted(seed: configuration.seed)
     }
-    try reconcileOptimisations(in: &configuration.settings, named: seen)
+    try reconcileOptimisations(in: &configuration.settings, named: settingTokens)
     if let problem = configuration.problem {
       let word = problem.prefix { $0 != " " }
       let name = word == "client" ? "client-timeout" : String(word)
-      let place = seen.first { Setting(named: $0.text)?.word == name } ?? start
-      throw LanguageError(line: line, column: place.column, problem: problem)
+      let errorToken = settingTokens.first { Setting(named: $0.text)?.word == name } ?? start
+      throw LanguageError(line: line, column: errorToken.column, problem: problem)
     }
     return configuration
   }
@@ -86,9 +88,9 @@ extension Parser {
   /// Rejects a setting on this line that conflicts with another, and resets the MAC settings when
   /// MACs are off.
   private func reconcileOptimisations(
-    in settings: inout Settings, named seen: [Token]
+    in settings: inout Settings, named settingTokens: [Token]
   ) throws(LanguageError) {
-    for token in seen {
+    for token in settingTokens {
       switch Setting(named: token.text) {
       case .requests where !settings.usesMACs:
         throw parseError(
@@ -115,9 +117,12 @@ extension Parser {
   ) throws(LanguageError) {
     switch setting {
     case .protocol: _ = try protocolName()
-    case .faults: configuration.settings.cluster = try cluster(of: configuration.settings.protocol)
+    case .faults:
+      configuration.settings.cluster = try clusterFromFaultCount(
+        of: configuration.settings.protocol)
     case .replicas:
-      configuration.settings.cluster = try cluster(in: configuration.settings.protocol)
+      configuration.settings.cluster = try clusterFromReplicaCount(
+        in: configuration.settings.protocol)
     case .checkpoints: configuration.settings.checkpointInterval = try count("K")
     case .log: configuration.settings.logSize = try count("L")
     case .assignAhead: configuration.settings.assignAhead = try count("W")
@@ -131,20 +136,20 @@ extension Parser {
     case .primaries:
       configuration.settings.primaries = try primaries(seed: configuration.seed)
     case .idle, .heartbeat:
-      configuration.settings.idleInterval = take("off") ? nil : try duration()
+      configuration.settings.idleInterval = consume("off") ? nil : try duration()
     case .spare: configuration.settings.spare = try count("spare")
     case .outstanding: configuration.settings.outstanding = try count("outstanding")
     case .order:
       configuration.settings.keepsOrder = try either("kept", or: "any")
     case .voteWait: configuration.voteWait = try duration()
-    case .clock: configuration.settings.clockBound = take("off") ? nil : try duration()
+    case .clock: configuration.settings.clockBound = consume("off") ? nil : try duration()
     case .skew: configuration.skew = try duration()
     case .timerSpread:
       configuration.timerSpread = try count("timer-spread")
-      _ = take(sign: "%")
+      _ = consume(sign: "%")
     case .auth: configuration.settings.usesMACs = try !either("signatures", or: "macs")
     case .requests: configuration.settings.signsRequests = try !either("macs", or: "signed")
-    case .keyRefresh: configuration.settings.keyRefresh = take("off") ? nil : try duration()
+    case .keyRefresh: configuration.settings.keyRefresh = consume("off") ? nil : try duration()
     case .tentative: configuration.settings.executesTentatively = try either("on", or: "off")
     case .reads: configuration.settings.hasFastReads = try !either("ordered", or: "fast")
     case .replies: configuration.settings.waitsForReplyQuorum = try !either("weak", or: "quorum")
@@ -156,37 +161,40 @@ extension Parser {
   }
 
   /// Consumes one of two keywords, and returns true for the first.
-  private mutating func either(_ one: String, or other: String) throws(LanguageError) -> Bool {
-    if take(one) { return true }
-    if take(other) { return false }
-    throw unexpected("\(one) or \(other)", among: [one, other])
+  private mutating func either(_ first: String, or other: String) throws(LanguageError) -> Bool {
+    if consume(first) { return true }
+    if consume(other) { return false }
+    throw unexpected("\(first) or \(other)", among: [first, other])
   }
 
   /// Parses the value of `compat=`; release 0.1 is valid only for PBFT, its only protocol.
-  private mutating func release(having known: ReplicationProtocol) throws(LanguageError) -> Release?
+  private mutating func release(supporting replicationProtocol: ReplicationProtocol)
+    throws(LanguageError) -> Release?
   {
-    let releases: [Release] = known == .pbft ? Release.allCases : [.second, .third]
-    for release in releases where take(release.rawValue) || take(release.commit) { return release }
-    if take("off") { return nil }
+    let releases: [Release] = replicationProtocol == .pbft ? Release.allCases : [.second, .third]
+    for release in releases where consume(release.rawValue) || consume(release.commit) {
+      return release
+    }
+    if consume("off") { return nil }
     let names: [String] = releases.map(\.rawValue)
     throw unexpected(names.joined(separator: ", ") + " or off", among: names + ["off"])
   }
 
   private mutating func primaries(seed: UInt64) throws(LanguageError) -> PrimaryRotation {
-    if take("in-turn") { return .inTurn }
-    if take("random") { return .permuted(seed: seed) }
+    if consume("in-turn") { return .inTurn }
+    if consume("random") { return .permuted(seed: seed) }
     throw unexpected("in-turn or random", among: ["in-turn", "random"])
   }
 
   /// Looks ahead for a `protocol=` setting without consuming any tokens.
   private func protocolAhead() throws(LanguageError) -> ReplicationProtocol? {
-    var ahead = self
-    while let token = ahead.next {
-      ahead.skip()
+    var lookahead = self
+    while let token = lookahead.next {
+      lookahead.skip()
       guard token.kind == .word, Setting(named: token.text) == .protocol,
-        ahead.take(sign: "=")
+        lookahead.consume(sign: "=")
       else { continue }
-      return try ahead.protocolName()
+      return try lookahead.protocolName()
     }
     return nil
   }
@@ -197,11 +205,11 @@ extension Parser {
   ) throws(LanguageError) -> RuleSet {
     var rules = Settings(of: `protocol`).rulesOff
     repeat {
-      let named = next
+      let ruleToken = next
       let rule = try rule()
-      if let named { try checkMayBeOff(rule, in: `protocol`, at: named) }
+      if let ruleToken { try checkMayBeOff(rule, in: `protocol`, at: ruleToken) }
       rules.insert(rule)
-    } while take(sign: ",")
+    } while consume(sign: ",")
     return rules
   }
 
@@ -209,35 +217,35 @@ extension Parser {
   func checkMayBeOff(
     _ rule: Rule, in protocol: ReplicationProtocol, at token: Token
   ) throws(LanguageError) {
-    if let reason = rule.cannotBeOff(in: `protocol`) {
+    if let reason = rule.reasonCannotBeDisabled(in: `protocol`) {
       throw parseError("the rule \(rule.name) cannot be disabled: \(reason)", at: token)
     }
   }
 
   /// Parses the value of `n=` and returns a cluster with that many replicas.
-  private mutating func cluster(
+  private mutating func clusterFromReplicaCount(
     in protocol: ReplicationProtocol
   ) throws(LanguageError) -> Cluster {
     let expected = "\(`protocol`.sizes.lowerBound) to \(`protocol`.sizes.upperBound)"
     let token = try word("\(expected) replicas")
     // Accept 3 replicas for now, because a later `without=` on the line may disable the
     // cluster-size rule.
-    if naturalNumber(token.text) == 3, Rule.clusterSize.isOf(`protocol`) { return .three }
+    if naturalNumber(token.text) == 3, Rule.clusterSize.applies(to: `protocol`) { return .three }
     guard let number = naturalNumber(token.text),
       let cluster = Cluster(replicaCount: number, of: `protocol`)
     else {
-      let whose = `protocol`.terms.qualifier.map { "cluster size for \($0)" } ?? "cluster size"
-      throw parseError("n = \(token.excerpt) is not a valid \(whose)", at: token, expected)
+      let noun = `protocol`.terms.qualifier.map { "cluster size for \($0)" } ?? "cluster size"
+      throw parseError("n = \(token.excerpt) is not a valid \(noun)", at: token, expected)
     }
     return cluster
   }
 
   /// Parses the value of `f=` and returns the smallest cluster that tolerates that many faults.
-  private mutating func cluster(
+  private mutating func clusterFromFaultCount(
     of protocol: ReplicationProtocol
   ) throws(LanguageError) -> Cluster {
-    let most = (`protocol`.sizes.upperBound - 1) / (`protocol`.replicas(tolerating: 1) - 1)
-    let expected = "1 to \(most)"
+    let maxFaults = (`protocol`.sizes.upperBound - 1) / (`protocol`.replicas(tolerating: 1) - 1)
+    let expected = "1 to \(maxFaults)"
     let token = try word("\(expected) faults")
     guard let faults = naturalNumber(token.text), faults > 0,
       let cluster = Cluster(replicaCount: `protocol`.replicas(tolerating: faults), of: `protocol`)
@@ -275,10 +283,11 @@ extension Parser {
   private mutating func latency() throws(LanguageError) -> (Duration, Duration) {
     let expected = "times such as 50ms..100ms"
     let token = try word(expected)
-    guard let (least, most) = Self.range(token.text), let least = TimeLiteral.microseconds(least),
-      let most = TimeLiteral.microseconds(most)
-    else { throw parseError("\(token.shown) is not a time range", at: token, expected) }
-    return (Duration(microseconds: least), Duration(microseconds: most))
+    guard let (minimum, maximum) = Self.range(token.text),
+      let minimum = TimeLiteral.microseconds(minimum),
+      let maximum = TimeLiteral.microseconds(maximum)
+    else { throw parseError("\(token.quotedExcerpt) is not a time range", at: token, expected) }
+    return (Duration(microseconds: minimum), Duration(microseconds: maximum))
   }
 
   /// Splits the text at `..`; a text without `..` is returned as both bounds.

@@ -13,7 +13,7 @@ package enum Preference: Hashable, Sendable {
   /// `key x drop`: binds a key to an action.
   ///
   /// `column` locates the key in the line.
-  case key(String, column: Int, does: String)
+  case key(String, column: Int, action: String)
 
   /// The keyword of a preference that may be set only once; nil for key bindings, which may repeat.
   var word: String? {
@@ -56,7 +56,7 @@ package struct PreferenceList: Sendable {
       do throws(LanguageError) {
         let parser = try Parser(line, in: Vocabulary(), line: index + 1)
         guard !parser.isAtEnd else { continue }
-        let preference = try parser.whole { parser throws(LanguageError) in
+        let preference = try parser.parseLine { parser throws(LanguageError) in
           try parser.preference(among: names)
         }
         if let word = preference.word,
@@ -91,10 +91,10 @@ extension Parser {
       // Accept any token, because `*` and `"\""` are keys too.
       guard let key = next else { throw unexpected("a key and an action, such as x drop") }
       skip()
-      return .key(key.text, column: key.column, does: try keyActionName(among: names.actions))
+      return .key(key.text, column: key.column, action: try keyActionName(among: names.actions))
     default:
       throw parseError(
-        "unknown setting \(token.shown)", at: token, expected, among: Preference.words)
+        "unknown setting \(token.quotedExcerpt)", at: token, expected, among: Preference.words)
     }
   }
 
@@ -105,7 +105,8 @@ extension Parser {
     let token = try word(expected, among: names)
     let name = token.text.lowercased()
     guard names.contains(name) else {
-      throw parseError("there is no \(kind) \(token.shown)", at: token, expected, among: names)
+      throw parseError(
+        "there is no \(kind) \(token.quotedExcerpt)", at: token, expected, among: names)
     }
     return name
   }
@@ -124,14 +125,15 @@ extension Parser {
     name = name.lowercased().replacing("/", with: "-")
     if names.contains(name) { return name }
     let parts = name.split(separator: "-")
-    let near = names.filter { other in
+    let similarNames = names.filter { other in
       other.split(separator: "-").contains { part in
         parts.contains { $0.hasPrefix(part) || part.hasPrefix($0) }
       }
     }
-    let wrong = Token(kind: .word, text: name, column: token.column)
+    let unknownName = Token(kind: .word, text: name, column: token.column)
     throw parseError(
-      "unknown key action \(wrong.shown)", at: wrong,
-      near.isEmpty ? examples : Array(near.prefix(6)).listed(with: "or"), among: names)
+      "unknown key action \(unknownName.quotedExcerpt)", at: unknownName,
+      similarNames.isEmpty ? examples : Array(similarNames.prefix(6)).listed(with: "or"),
+      among: names)
   }
 }

@@ -240,7 +240,9 @@ package enum Setting: String, Hashable, Sendable, CaseIterable {
       ]
       .map(Completion.init)
     case .without:
-      Rule.allCases.filter { $0.cannotBeOff == nil }.map { Completion($0.name, $0.title) }
+      Rule.allCases.filter { $0.reasonCannotBeDisabled == nil }.map {
+        Completion($0.name, $0.title)
+      }
     }
   }
 
@@ -253,7 +255,7 @@ package enum Setting: String, Hashable, Sendable, CaseIterable {
   /// default or does not apply.
   func writtenValue(in configuration: Configuration) -> String? {
     let settings: Settings = configuration.settings
-    guard needless(in: settings.protocol) == nil else { return nil }
+    guard inapplicableReason(in: settings.protocol) == nil else { return nil }
     return switch self {
     case .protocol: settings.protocol.formatTag
     case .faults: nil
@@ -287,7 +289,8 @@ package enum Setting: String, Hashable, Sendable, CaseIterable {
     case .replies: settings.waitsForReplyQuorum ? "quorum" : nil
     case .digestReplies: settings.usesDigestReplies ? "on" : nil
     case .without:
-      settings.takenAway.isEmpty ? nil : settings.takenAway.map(\.name).joined(separator: ",")
+      settings.rulesDisabledByUser.isEmpty
+        ? nil : settings.rulesDisabledByUser.map(\.name).joined(separator: ",")
     }
   }
 
@@ -306,7 +309,7 @@ package enum Setting: String, Hashable, Sendable, CaseIterable {
     case .voteWait, .skew: "0ms"
     case .clock: "off"
     case .timerSpread: "5%"
-    case _ where needless(in: settings.protocol) != nil: "none"
+    case _ where inapplicableReason(in: settings.protocol) != nil: "none"
     case .auth: "signatures"
     case .requests: settings.requestsUseMACs ? "macs" : "signed"
     case .keyRefresh: settings.usesMACs ? settings.keyRefresh?.text ?? "off" : "off"
@@ -332,7 +335,7 @@ package enum Setting: String, Hashable, Sendable, CaseIterable {
 
 extension Setting {
   /// Returns the reason why the setting does not apply to a protocol; nil if it applies.
-  func needless(in protocol: ReplicationProtocol) -> String? {
+  func inapplicableReason(in protocol: ReplicationProtocol) -> String? {
     guard `protocol`.toleratesOnlyCrashes else {
       return self == .heartbeat
         ? "use `idle=3s` to make an idle primary propose null requests" : nil
@@ -359,6 +362,6 @@ extension Setting {
 
   /// Returns the settings that apply to a protocol.
   package static func all(in protocol: ReplicationProtocol) -> [Setting] {
-    allCases.filter { $0.needless(in: `protocol`) == nil }
+    allCases.filter { $0.inapplicableReason(in: `protocol`) == nil }
   }
 }

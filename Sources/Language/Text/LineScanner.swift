@@ -29,7 +29,7 @@ struct LineScanner: Sendable {
         if byte == 0x5C { context = .escaped } else if byte == 0x22 { context = .command }
       case .command, .afterHash, .comment:
         if byte < 0x20 || byte >= 0x80, let ending = rareEnding(line) { return ending }
-        noteContext(line)
+        updateContext(line)
       }
     }
     return nil
@@ -46,7 +46,7 @@ struct LineScanner: Sendable {
   }
 
   /// Enters a quotation at `"`, or a comment at a `#` that does not begin a message number.
-  private mutating func noteContext(_ line: UnsafePointer<UInt8>) {
+  private mutating func updateContext(_ line: UnsafePointer<UInt8>) {
     let byte: UInt8 = line[length - 1]
     switch context {
     case .afterHash where byte >= 0x30 && byte <= 0x39 && length > 2: context = .command

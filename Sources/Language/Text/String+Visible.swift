@@ -1,7 +1,7 @@
 extension Unicode.Scalar {
   /// Whether the scalar is a control character other than a tab, a line or paragraph separator, or
   /// a control that changes the direction of the following text.
-  package var disturbsLine: Bool {
+  package var isLayoutControl: Bool {
     if value >= 0x20, value < 0x7f { return false }
     return switch value {
     case 0x09: false
@@ -14,19 +14,19 @@ extension Unicode.Scalar {
 extension String {
   /// The text as one line that is safe to print to a terminal, with control characters escaped as
   /// `\n` or `\u{001B}`.
-  package var visible: String {
+  package var escapingControls: String {
     // Fast path: most lines contain only printable ASCII.
     if utf8.allSatisfy({ (0x20..<0x7f).contains($0) }) { return self }
-    var visible = String.UnicodeScalarView()
+    var escaped = String.UnicodeScalarView()
     for scalar in unicodeScalars {
       if scalar == "\n" {
-        visible.append(contentsOf: #"\n"#.unicodeScalars)
-      } else if scalar.disturbsLine {
-        visible.append(contentsOf: "\\u{\(Lexer.hexadecimal(scalar))}".unicodeScalars)
+        escaped.append(contentsOf: #"\n"#.unicodeScalars)
+      } else if scalar.isLayoutControl {
+        escaped.append(contentsOf: "\\u{\(Lexer.hexadecimal(scalar))}".unicodeScalars)
       } else {
-        visible.append(scalar)
+        escaped.append(scalar)
       }
     }
-    return String(visible)
+    return String(escaped)
   }
 }

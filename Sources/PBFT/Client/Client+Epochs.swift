@@ -13,46 +13,46 @@ extension Client {
   private mutating func askForEpoch(of reply: Reply, _ effects: inout [Effect]) {
     // The first replica to reply may be Byzantine and withhold the proof, so after repeated retries
     // the client asks every replier.
-    let asksEach: Bool = retries > 1 && !settings.restores(.noRecoveryAcrossEpochs)
-    guard reply.view.epoch > max(view.epoch, asksEach ? 0 : wantedEpoch) else { return }
-    wantedEpoch = reply.view.epoch
-    let question = Epoch(view.epoch, proofs: [], sender: .client(id), by: signer)
-    effects.append(.send(.epoch(question), to: .replica(reply.replica)))
+    let asksEveryReplier: Bool = retries > 1 && !settings.usesLegacy(.noRecoveryAcrossEpochs)
+    guard reply.view.epoch > max(view.epoch, asksEveryReplier ? 0 : requestedEpoch) else { return }
+    requestedEpoch = reply.view.epoch
+    let proofRequest = Epoch(view.epoch, proofs: [], sender: .client(id), by: signer)
+    effects.append(.send(.epoch(proofRequest), to: .replica(reply.replica)))
   }
 
   /// Handles an EPOCH message by verifying its proofs and advancing one epoch per proof.
   mutating func receive(_ message: Epoch, _ effects: inout [Effect]) -> RuleResult {
-    let before = view.epoch
+    let previousEpoch = view.epoch
     for proof in message.proofs where proof.members.epoch == view.epoch + 1 {
-      let have = proof.signers(among: settings.members, after: epochs)
-      guard have >= settings.needs.stable else {
+      let signerCount = proof.signerCount(among: settings.members, after: epochs)
+      guard signerCount >= settings.needs.stable else {
         return .refused(
           .epochProof,
           Values(
             .n, proof.members.since.number, .view, View(0, in: proof.members.epoch).number, .have,
-            have, .need, settings.needs.stable))
+            signerCount, .need, settings.needs.stable))
       }
-      follow(proof.members)
+      adopt(proof.members)
     }
     let values = Values(.n, settings.members.since.number, .view, view.number)
-    guard view.epoch > before else { return .nothingNew(.epochProof, values) }
+    guard view.epoch > previousEpoch else { return .nothingNew(.epochProof, values) }
     effects.report(.accepted(.repliesOfEpoch, Values(.view, view.number)))
     effects.observe(.epoch(settings.members))
     // Resend the outstanding requests and count replies afresh. This is safe because the new
     // members inherit the last-reply table with the state.
-    for request in [outstanding].compactMap(\.self) + others.map(\.request) {
-      effects.append(.broadcast(repetition(of: request)))
+    for request in [outstanding].compactMap(\.self) + pipelined.map(\.request) {
+      effects.append(.broadcast(retransmission(of: request)))
     }
     return .accepted(.epochProof, values)
   }
 
   /// Switches to a new membership and discards the replies from the previous members.
-  private mutating func follow(_ members: Membership) {
+  private mutating func adopt(_ members: Membership) {
     epochs.append(members)
     settings.members = members
     view = View(0, in: members.epoch)
     guard !isOff(.repliesOfEpoch) else { return }
     replies.removeAll(keepingCapacity: true)
-    for place in others.indices { others[place].replies = [] }
+    for index in pipelined.indices { pipelined[index].replies = [] }
   }
 }

@@ -10,25 +10,29 @@ extension Client {
   ///
   /// Replicas store only a client's latest replies, so the client stays within that window of its
   /// oldest outstanding request.
-  mutating func sendAnother(_ effects: inout [Effect]) {
+  mutating func sendPipelinedRequests(_ effects: inout [Effect]) {
     guard let oldest = outstanding?.timestamp else { return }
     while lastTimestamp.next.number < oldest.number + settings.outstanding, !queue.isEmpty {
       let request = nextRequest()
-      others.append(Outstanding(request: request))
+      pipelined.append(Outstanding(request: request))
       effects.observe(.requested(request))
       effects.append(.send(.request(request), to: .replica(settings.primary(of: view))))
     }
   }
 
   @inline(__always)
-  func indexOfOther(_ t: Timestamp) -> Int? { others.firstIndex { $0.request.timestamp == t } }
+  func indexOfPipelined(_ t: Timestamp) -> Int? {
+    pipelined.firstIndex { $0.request.timestamp == t }
+  }
 
   /// The replies to any of the outstanding requests.
   subscript(repliesTo request: Request) -> [Reply] {
-    @inline(__always) get { indexOfOther(request.timestamp).map { others[$0].replies } ?? replies }
+    @inline(__always) get {
+      indexOfPipelined(request.timestamp).map { pipelined[$0].replies } ?? replies
+    }
     @inline(__always) _modify {
-      if let index = indexOfOther(request.timestamp) {
-        yield &others[index].replies
+      if let index = indexOfPipelined(request.timestamp) {
+        yield &pipelined[index].replies
       } else {
         yield &replies
       }
@@ -37,7 +41,7 @@ extension Client {
 
   /// Promotes the next pipelined request once the oldest is answered, and restarts the retry timer.
   mutating func waitForOldest(_ effects: inout [Effect]) {
-    let oldest = others.removeFirst()
+    let oldest = pipelined.removeFirst()
     resume(oldest)
     setTimer(&effects)
   }

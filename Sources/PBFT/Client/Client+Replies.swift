@@ -6,16 +6,16 @@ extension Client {
     public let replies: [Reply]
     public let requirement: VoteRequirement
 
-    public var isEnough: Bool { replies.count >= requirement.now }
+    public var isEnough: Bool { replies.count >= requirement.effectiveCount }
   }
 
   /// ⟨REPLY, v, t, c, i, r⟩: replica i has executed the request with timestamp t (§4.1).
   mutating func receive(_ reply: Reply, _ effects: inout [Effect]) -> RuleResult {
     // The reply must be signed by a replica of the cluster.
     guard reply.replica.index < settings.machineCount else { return .unknownSender(reply.replica) }
-    guard reply.isOfAuthor || isOff(.authentic) else { return .refused(.authentic) }
+    guard reply.isFromClaimedSender || isOff(.authentic) else { return .refused(.authentic) }
     if let result = checkEpoch(of: reply, &effects) { return result }
-    guard let request = request(answeredBy: reply) else { return resultOfUnawaited(reply) }
+    guard let request = request(answeredBy: reply) else { return resultOfUnexpectedReply(reply) }
     if settings.hasOptimisations { return receiveWithOptimisations(reply, to: request, &effects) }
     // The client waits for f + 1 replies from different replicas, with the same t and r.
     if let result = store(reply, to: request) { return result }
@@ -28,24 +28,24 @@ extension Client {
   @inline(__always)
   private func request(answeredBy reply: Reply) -> Request? {
     guard reply.client == id else { return nil }
-    if let index = indexOfOther(reply.timestamp) { return others[index].request }
+    if let index = indexOfPipelined(reply.timestamp) { return pipelined[index].request }
     return reply.timestamp == outstanding?.timestamp || isOff(.replyCurrent) ? outstanding : nil
   }
 
   @inline(__always)
-  private func resultOfUnawaited(_ reply: Reply) -> RuleResult {
+  private func resultOfUnexpectedReply(_ reply: Reply) -> RuleResult {
     let t: Timestamp = reply.timestamp
     let isLate: Bool = reply.client == id && t <= lastTimestamp
     if isLate, settings.protocol.toleratesOnlyCrashes { return .leaderReply(t, isFirst: false) }
-    return .notAwaited(t, awaited: outstanding?.timestamp ?? Timestamp(0), isKnown: isLate)
+    return .unexpectedReply(t, awaited: outstanding?.timestamp ?? Timestamp(0), isRedundant: isLate)
   }
 
   /// Stores a replica's first reply to a request, and rejects any further one.
   mutating func store(_ reply: Reply, to request: Request) -> RuleResult? {
     if !isOff(.oneReply),
-      let held = self[repliesTo: request].first(where: { $0.replica == reply.replica })
+      let earlierReply = self[repliesTo: request].first(where: { $0.replica == reply.replica })
     {
-      return .secondReply(from: reply.replica, isKnown: held.result == reply.result)
+      return .secondReply(from: reply.replica, isRedundant: earlierReply.result == reply.result)
     }
     self[repliesTo: request].append(reply)
     return nil
@@ -53,19 +53,20 @@ extension Client {
 
   /// Returns the largest group of received replies that supports the result of `reply`.
   @inline(__always)
-  public func group(of reply: Reply, among held: [Reply]) -> ReplyGroup {
-    if settings.hasOptimisations { return groupWithOptimisations(of: reply, among: held) }
+  public func group(of reply: Reply, among received: [Reply]) -> ReplyGroup {
+    if settings.hasOptimisations { return groupWithOptimisations(of: reply, among: received) }
     let isEqual: (Reply) -> Bool = { $0.result == reply.result }
     // Nearly always all replies agree, and the array need not be copied.
-    let equal: [Reply] = held.allSatisfy(isEqual) ? held : held.filter(isEqual)
-    return ReplyGroup(rule: .replyQuorum, replies: equal, requirement: settings.need(.replies))
+    let matching: [Reply] = received.allSatisfy(isEqual) ? received : received.filter(isEqual)
+    return ReplyGroup(
+      rule: .replyQuorum, replies: matching, requirement: settings.voteRequirement(for: .replies))
   }
 
   /// Accepts the result of the first of these replies, and sends the next request.
   mutating func accept(_ matching: [Reply], to request: Request, _ effects: inout [Effect]) {
     let (t, r) = (request.timestamp, matching[0].result)
-    if let index = indexOfOther(t) {
-      others.remove(at: index)
+    if let index = indexOfPipelined(t) {
+      pipelined.remove(at: index)
     } else {
       assert(request == outstanding)
       (outstanding, isReading) = (nil, false)
@@ -75,7 +76,7 @@ extension Client {
       effects.append(.stopTimer(.retry))
     }
     effects.observe(.accepted(t, result: r, from: matching.map(\.replica)))
-    if outstanding.isNil, !others.isEmpty { waitForOldest(&effects) }
+    if outstanding.isNil, !pipelined.isEmpty { waitForOldest(&effects) }
     sendNext(&effects)
   }
 }

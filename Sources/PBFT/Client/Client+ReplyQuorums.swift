@@ -2,32 +2,35 @@
 extension Client {
   /// Returns the replies that count together with `reply`; committed, tentative and READ replies
   /// have different quorum sizes.
-  func groupWithOptimisations(of reply: Reply, among held: [Reply]) -> ReplyGroup {
-    let equal: [Reply] = held.filter { $0.hasSameResult(as: reply) }
+  func groupWithOptimisations(of reply: Reply, among received: [Reply]) -> ReplyGroup {
+    let matching: [Reply] = received.filter { $0.hasSameResult(as: reply) }
     func group(_ rule: Rule, _ replies: [Reply]) -> ReplyGroup {
       let need: Int = isOff(rule) ? settings.needs.replies : settings.needs.quorum
       return ReplyGroup(
         rule: rule, replies: replies,
         requirement: rule == .replyQuorum
-          ? settings.need(.replies)
+          ? settings.voteRequirement(for: .replies)
           : VoteRequirement(.quorum, in: settings.members.cluster, now: need))
     }
     // 2f + 1 equal answers (§5.1): one is from a correct replica that executed the last accepted write.
     if reply.kind == .read {
-      return group(.readQuorum, equal.filter { $0.kind == .read && $0.version == reply.version })
+      return group(.readQuorum, matching.filter { $0.kind == .read && $0.version == reply.version })
     }
     let committed: ReplyGroup = group(
       settings.needsReplyQuorum ? .writeQuorum : .replyQuorum,
-      equal.filter { $0.kind == .committed })
-    let tentative: [Reply] = equal.filter { $0.kind == .tentative }
+      matching.filter { $0.kind == .committed })
+    let tentative: [Reply] = matching.filter { $0.kind == .tentative }
     guard !committed.isEnough, !tentative.isEmpty else { return committed }
     // 2f + 1 replies (§5.1): the request has prepared at f + 1 correct replicas, so it survives a view
     // change. That holds only within one view, since two views may have given it two sequence numbers.
-    let ofOneView: [Reply] =
-      tentative.map { one in tentative.filter { $0.view == one.view } }.max { $0.count < $1.count }
+    let largestSameViewGroup: [Reply] =
+      tentative.map { candidate in tentative.filter { $0.view == candidate.view } }.max {
+        $0.count < $1.count
+      }
       ?? []
     return group(
-      .tentativeQuorum, committed.replies + (isOff(.tentativeSameView) ? tentative : ofOneView))
+      .tentativeQuorum,
+      committed.replies + (isOff(.tentativeSameView) ? tentative : largestSameViewGroup))
   }
 
   mutating func receiveWithOptimisations(
@@ -37,65 +40,67 @@ extension Client {
     guard (reply.kind == .read) == isReading else {
       return .nothingNew(.readQuorum, Values(.timestamp, reply.timestamp.number))
     }
-    let wasAsking: Bool = mustAskAll(for: request, self[repliesTo: request])
+    let alreadyAskedAll: Bool = needsFullReplies(for: request, self[repliesTo: request])
     self[repliesTo: request].removeAll { $0.replica == reply.replica && reply.supersedes($0) }
     if let rejection = store(reply, to: request) { return rejection }
-    let held: [Reply] = self[repliesTo: request]
-    let own: ReplyGroup = group(of: reply, among: held)
+    let received: [Reply] = self[repliesTo: request]
+    let replyGroup: ReplyGroup = group(of: reply, among: received)
     if reply.kind == .tentative, !isOff(.tentativeSameView) {
-      let isMixed: Bool = held.contains {
+      let hasMixedViews: Bool = received.contains {
         $0.kind == .tentative && $0.view != reply.view && $0.hasSameResult(as: reply)
       }
-      if isMixed || own.isEnough {
-        let verdict: Verdict = own.isEnough ? .accepted : .notYet
+      if hasMixedViews || replyGroup.isEnough {
+        let verdict: Verdict = replyGroup.isEnough ? .accepted : .notYet
         effects.report(RuleResult(.tentativeSameView, verdict, Values(.view, reply.view.number)))
       }
     }
-    guard let agreed = own.isEnough ? own : agreement(among: held) else {
-      return .repliesCounted(own)
+    guard let quorumGroup = replyGroup.isEnough ? replyGroup : digestQuorum(among: received) else {
+      return .repliesCounted(replyGroup)
     }
-    if let proof = withFullResult(agreed, to: request, &effects) {
+    if let proof = withFullResult(quorumGroup, to: request, &effects) {
       accept(proof, to: request, &effects)
-    } else if !wasAsking, mustAskAll(for: request, held) {
-      effects.append(.broadcast(repetition(of: request)))
+    } else if !alreadyAskedAll, needsFullReplies(for: request, received) {
+      effects.append(.broadcast(retransmission(of: request)))
     }
-    return .repliesCounted(own)
+    return .repliesCounted(replyGroup)
   }
 
   /// The agreeing replies, led by one with the full result; nil while the client has only digests.
-  private func withFullResult(_ agreed: ReplyGroup, to request: Request, _ effects: inout [Effect])
+  private func withFullResult(
+    _ quorumGroup: ReplyGroup, to request: Request, _ effects: inout [Effect]
+  )
     -> [Reply]?
   {
-    let held: [Reply] = self[repliesTo: request]
+    let received: [Reply] = self[repliesTo: request]
     let replier: ReplicaID = settings.replier(for: request.timestamp, of: id)
     let values: Values = Values(.timestamp, request.timestamp.number, .replica, replier.index)
     // The client checks the single full result against the other replicas' digests (§5.1).
-    if let full = held.first(where: {
-      !$0.isDigest && ($0.hasSameResult(as: agreed.replies[0]) || isOff(.digestReply))
+    if let full = received.first(where: {
+      !$0.isDigest && ($0.hasSameResult(as: quorumGroup.replies[0]) || isOff(.digestReply))
     }) {
-      guard agreed.replies.contains(where: \.isDigest) else { return agreed.replies }
+      guard quorumGroup.replies.contains(where: \.isDigest) else { return quorumGroup.replies }
       if !isOff(.digestReply) { effects.report(.accepted(.digestReply, values)) }
-      return [full] + agreed.replies.filter { $0 != full }
+      return [full] + quorumGroup.replies.filter { $0 != full }
     }
-    let isWrong: Bool = held.contains { $0.replica == replier }
-    effects.report(RuleResult(.digestReply, isWrong ? .refused : .notYet, values))
+    let replierSentWrongResult: Bool = received.contains { $0.replica == replier }
+    effects.report(RuleResult(.digestReply, replierSentWrongResult ? .refused : .notYet, values))
     return nil
   }
 
   /// Returns a group of matching digest replies that reaches its quorum, if there is one.
-  private func agreement(among held: [Reply]) -> ReplyGroup? {
-    held.filter(\.isDigest).map { group(of: $0, among: held) }.first(where: \.isEnough)
+  private func digestQuorum(among received: [Reply]) -> ReplyGroup? {
+    received.filter(\.isDigest).map { group(of: $0, among: received) }.first(where: \.isEnough)
   }
 
   /// Returns whether enough digests agree but the full result is wrong or overdue.
-  private func mustAskAll(for request: Request, _ held: [Reply]) -> Bool {
-    guard settings.usesDigestReplies, agreement(among: held) != nil else { return false }
+  private func needsFullReplies(for request: Request, _ received: [Reply]) -> Bool {
+    guard settings.usesDigestReplies, digestQuorum(among: received) != nil else { return false }
     let replier: ReplicaID = settings.replier(for: request.timestamp, of: id)
-    return retries > 0 || held.contains { $0.replica == replier }
+    return retries > 0 || received.contains { $0.replica == replier }
   }
 
   /// Returns the message that retransmits a request and asks all replicas for full replies (§5.1).
-  func repetition(of request: Request) -> Message {
+  func retransmission(of request: Request) -> Message {
     isReading ? .read(ReadRequest(request, wantsFullReplies: true)) : .request(request)
   }
 
@@ -103,13 +108,14 @@ extension Client {
   ///
   /// If only the full result is missing, the client first asks all replicas for that result.
   mutating func abandonRead(_ request: Request, _ effects: inout [Effect]) -> Bool {
-    if retries == 1, agreement(among: replies) != nil {
-      effects.append(.broadcast(repetition(of: request)))
+    if retries == 1, digestQuorum(among: replies) != nil {
+      effects.append(.broadcast(retransmission(of: request)))
       return false
     }
-    let most: Int = replies.map { group(of: $0, among: replies).replies.count }.max() ?? 0
+    let largestGroupSize: Int =
+      replies.map { group(of: $0, among: replies).replies.count }.max() ?? 0
     let values: Values = Values(
-      .timestamp, request.timestamp.number, .have, most, .need, settings.needs.quorum)
+      .timestamp, request.timestamp.number, .have, largestGroupSize, .need, settings.needs.quorum)
     effects.report(.refused(.readQuorum, values))
     isReading = false
     replies.removeAll()

@@ -9,7 +9,7 @@ public struct Client: Hashable, Sendable {
   /// The replies to the outstanding request, one per replica, in order of arrival.
   public internal(set) var replies: [Reply] = []
   /// The client's later outstanding requests, oldest first, if the settings allow several at once.
-  public internal(set) var others: [Outstanding] = []
+  public internal(set) var pipelined: [Outstanding] = []
   /// The operations that have been submitted but not yet sent.
   public private(set) var queue: [Operation] = []
   /// The timestamp of the client's last request.
@@ -20,11 +20,11 @@ public struct Client: Hashable, Sendable {
   public internal(set) var view = View(0)
   /// The number of times that the client has retransmitted the outstanding request.
   public private(set) var retries = 0
-  private(set) var token = 0
+  private(set) var retryTimerToken = 0
   /// The membership after each reconfiguration whose proof the client has verified, oldest first.
   public internal(set) var epochs: [Membership] = []
   /// The latest epoch whose proof the client has requested since its last retransmission.
-  var wantedEpoch = 0
+  var requestedEpoch = 0
   /// Whether the outstanding request went out as a READ, and has not been sent for ordering.
   public internal(set) var isReading: Bool = false
 
@@ -34,12 +34,14 @@ public struct Client: Hashable, Sendable {
     self.signer = settings.requestsUseMACs ? signer.usingMACs(for: settings.machines) : signer
   }
 
-  public mutating func use(_ signer: Signer) { self.signer = signer.continuing(self.signer) }
+  public mutating func use(_ signer: Signer) {
+    self.signer = signer.withSessionKeys(of: self.signer)
+  }
 
   /// Replaces the settings during a run, for example after the user disables or enables a rule.
   public mutating func use(_ settings: Settings) {
     self.settings = settings
-    self.settings.members = epochs.last ?? settings.founders
+    self.settings.members = epochs.last ?? settings.initialMembers
   }
 
   @inline(__always)
@@ -53,7 +55,7 @@ public struct Client: Hashable, Sendable {
 
   mutating func sendNext(_ effects: inout [Effect]) {
     guard !queue.isEmpty else { return }
-    guard outstanding.isNil else { return sendAnother(&effects) }
+    guard outstanding.isNil else { return sendPipelinedRequests(&effects) }
     let request = nextRequest()
     outstanding = request
     replies.removeAll(keepingCapacity: true)
@@ -77,8 +79,9 @@ public struct Client: Hashable, Sendable {
   }
 
   mutating func setTimer(_ effects: inout [Effect]) {
-    token += 1
-    effects.append(.setTimer(.retry, token: token, after: settings.clientTimeout.doubled(retries)))
+    retryTimerToken += 1
+    effects.append(
+      .setTimer(.retry, token: retryTimerToken, after: settings.clientTimeout.doubled(retries)))
   }
 
   /// Handles one event and appends the resulting effects.
@@ -100,7 +103,8 @@ public struct Client: Hashable, Sendable {
     switch message {
     case .reply(let reply): receive(reply, &effects)
     case .epoch(let epoch):
-      message.isOfAuthor || isOff(.authentic) ? receive(epoch, &effects) : .refused(.authentic)
+      message.isFromClaimedSender || isOff(.authentic)
+        ? receive(epoch, &effects) : .refused(.authentic)
     default: .refused(.replyCurrent)
     }
   }
@@ -111,11 +115,12 @@ public struct Client: Hashable, Sendable {
 
   /// If the replies do not arrive in time, the client sends the request to all replicas (§4.1).
   private mutating func retry(_ token: Int, _ effects: inout [Effect]) {
-    guard let request = outstanding, token == self.token || token == Replica.forcedToken else {
+    guard let request = outstanding, token == self.retryTimerToken || token == Replica.forcedToken
+    else {
       return effects.report(.staleTimer)
     }
     retries += 1
-    wantedEpoch = 0
+    requestedEpoch = 0
     if isReading, !abandonRead(request, &effects) { return setTimer(&effects) }
     guard !isOff(.rebroadcast) else {
       // With the rule `rebroadcast` disabled, the client keeps retrying only the presumed primary.
@@ -125,7 +130,7 @@ public struct Client: Hashable, Sendable {
     }
     effects.report(.rebroadcast(request.timestamp, retries: retries))
     effects.append(.broadcast(.request(request)))
-    for other in others { effects.append(.broadcast(.request(other.request))) }
+    for other in pipelined { effects.append(.broadcast(.request(other.request))) }
     setTimer(&effects)
   }
 }

@@ -1,13 +1,13 @@
 // Names from earlier releases, forwarded to their replacements.
 
 extension Signed {
-  @available(*, deprecated, renamed: "isOfAuthor")
-  public var isAuthentic: Bool { isOfAuthor }
+  @available(*, deprecated, renamed: "isFromClaimedSender")
+  public var isAuthentic: Bool { isFromClaimedSender }
 }
 
 extension Message {
-  @available(*, deprecated, renamed: "isOfAuthor")
-  public var isAuthentic: Bool { isOfAuthor }
+  @available(*, deprecated, renamed: "isFromClaimedSender")
+  public var isAuthentic: Bool { isFromClaimedSender }
 }
 
 extension Log {

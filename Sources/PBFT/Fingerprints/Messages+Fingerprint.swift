@@ -65,7 +65,8 @@ extension MissingMessages: Fingerprintable {
 extension Status: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(
-      view, isActive, lowWatermark, lastExecuted, lacks, periods, replica, signature)
+      view, isActive, lowWatermark, lastExecuted, missing, periodsWithoutProgress, replica,
+      signature)
   }
 }
 

@@ -10,7 +10,7 @@ extension OptimisationState: Fingerprintable {
   func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(tentative, tentativeState, rolledBack, readFloor, pendingReads, decisions)
     fingerprint.combine(executed.count)
-    for one in executed { fingerprint.combine(one.sequence, one.batch, one.wasForwarded) }
+    for entry in executed { fingerprint.combine(entry.sequence, entry.batch, entry.wasForwarded) }
   }
 }
 

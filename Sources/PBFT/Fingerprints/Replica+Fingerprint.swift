@@ -1,31 +1,33 @@
 extension Replica: Fingerprintable {
   /// Combines the replica's state except its private key, which is determined by its ID.
   public func combine(into fingerprint: inout Fingerprint) {
-    fingerprint.combine(id, settings, Int(tells.rawValue))
+    fingerprint.combine(id, settings, Int(reporting.rawValue))
     fingerprint.combine(view, isActive, enteredView)
-    fingerprint.combine(fingerprint.usesFirstLayout ? lastExecutionView.number : timeoutsInVain)
+    fingerprint.combine(
+      fingerprint.usesLegacyLayout ? lastExecutionView.number : consecutiveTimeouts)
     fingerprint.combine(log, lastExecuted, lastAssigned, state, waiting)
-    fingerprint.combine(stable, undiscarded, ownCheckpoints, checkpoints)
-    fingerprint.combine(viewChanges, newView, future, transfer)
-    fingerprint.combine(viewChangeTimer, resendToken, idleToken, lastToken)
-    fingerprint.combine(resendMark, isBehind, periodsInVain)
-    if epochState.aheadOfWindow != 0, !fingerprint.usesFirstLayout {
-      fingerprint.combine(Int(epochState.aheadOfWindow))
+    fingerprint.combine(stable, deferredStableProof, ownCheckpoints, checkpoints)
+    fingerprint.combine(viewChanges, newView, bufferedMessages, transfer)
+    fingerprint.combine(viewChangeTimer, resendToken, idleToken, lastTimerToken)
+    fingerprint.combine(progressAtResendTimerStart, isBehind, periodsWithoutProgress)
+    if epochState.sendersAboveWindow != 0, !fingerprint.usesLegacyLayout {
+      fingerprint.combine(Int(epochState.sendersAboveWindow))
     }
-    if hasAskedForHelp { fingerprint.combine("asked", epochState.askedForProofs) }
+    if hasRequestedCatchUp { fingerprint.combine("asked", epochState.askedForProofs) }
     if !epochState.deferredProofs.isEmpty { fingerprint.combine(epochState.deferredProofs) }
     if clock != 0 { fingerprint.combine(clock) }
-    if !epochProofs.isEmpty { fingerprint.combine(epochProofs, successors) }
+    if !epochProofs.isEmpty { fingerprint.combine(epochProofs, successorsWithState) }
     if settings.usesMACs {
       fingerprint.combine(macs, signer.authenticator, keyCounter)
       fingerprint.combine(
-        keys.value.token, keys.value.counters, keys.value.stalledAt, keys.value.asked)
+        keys.value.token, keys.value.counters, keys.value.stalledAt,
+        keys.value.pendingStatusReceivers)
     }
     if settings.hasOptimisations { fingerprint.combine(optimisationState.value) }
   }
 }
 
-extension Replica.Waiting: Fingerprintable {
+extension Replica.WaitingRequest: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(request, isAssigned)
   }
@@ -55,7 +57,7 @@ extension Replica.RunningTimer: Fingerprintable {
   }
 }
 
-extension Replica.ResendMark: Fingerprintable {
+extension Replica.ProgressMarker: Fingerprintable {
   func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(view, isActive, lastExecuted, low)
   }

@@ -10,10 +10,10 @@ extension Replica {
     var bits = Fingerprint()
     bits.combine(id, settings, view, enteredView)
     bits.combine(lastExecuted, lastAssigned, log.low, log.window)
-    bits.combine(state, waiting, Int(epochState.aheadOfWindow))
+    bits.combine(state, waiting, Int(epochState.sendersAboveWindow))
     bits.combine(isActive, isBehind, !resendToken.isNil, !idleToken.isNil)
     // Progress since the resend timer was set resets the count of periods without progress.
-    bits.combine(hasProgressed ? 0 : periodsInVain)
+    bits.combine(hasProgressed ? 0 : periodsWithoutProgress)
     switch viewChangeTimer?.purpose {
     case nil: bits.combine(0)
     case .newView: bits.combine(1)
@@ -21,32 +21,36 @@ extension Replica {
     case .request(let request): bits.combine(2, request)
     }
     bits.combine(stable.sequence, stable.digest)
-    if let undiscarded { bits.combine(undiscarded.sequence, undiscarded.digest) }
+    if let deferredStableProof {
+      bits.combine(deferredStableProof.sequence, deferredStableProof.digest)
+    }
     if let transfer { bits.combine(transfer) }
     if let newView { bits.combine(newView.searchKeyBits) }
-    if !epochProofs.isEmpty { bits.combine(epochProofs.count, successors) }
-    if hasAskedForHelp { bits.combine(true, epochState.askedForProofs) }
+    if !epochProofs.isEmpty { bits.combine(epochProofs.count, successorsWithState) }
+    if hasRequestedCatchUp { bits.combine(true, epochState.askedForProofs) }
     if !epochState.deferredProofs.isEmpty { bits.combine(epochState.deferredProofs) }
     if settings.usesMACs {
       bits.combine(macs, signer.authenticator, keyCounter)
       bits.combine(
-        keys.value.token != nil, keys.value.counters, keys.value.stalledAt, keys.value.asked)
+        keys.value.token != nil, keys.value.counters, keys.value.stalledAt,
+        keys.value.pendingStatusReceivers)
     }
     if settings.hasOptimisations { bits.combine(optimisationState.value) }
     var sum = bits.bits
-    for place in log.slots.indices {
-      sum &+= Slot.searchKeyBits(at: place, in: log.slots)
+    for index in log.slots.indices {
+      sum &+= Slot.searchKeyBits(at: index, in: log.slots)
     }
-    for own in ownCheckpoints {
+    for checkpoint in ownCheckpoints {
       // The digest identifies the state, unless the rule that checks fetched state against its
       // digest is disabled.
       sum &+= Fingerprint.bits {
-        $0.combine(own.sequence, own.digest, isOff(.dataDigest) ? own.snapshot : nil)
+        $0.combine(
+          checkpoint.sequence, checkpoint.digest, isOff(.dataDigest) ? checkpoint.snapshot : nil)
       }
     }
     for checkpoint in checkpoints { sum &+= Fingerprint.bits { $0.combine(1, checkpoint) } }
     for viewChange in viewChanges { sum &+= viewChange.searchKeyBits }
-    for message in future { sum &+= message.situation }
+    for message in bufferedMessages { sum &+= message.searchKey }
     return sum
   }
 }
@@ -56,15 +60,15 @@ extension Slot {
   ///
   /// The fields are read in place, because copying the slot would retain its arrays.
   @inline(__always)
-  fileprivate static func searchKeyBits(at place: Int, in slots: [Slot]) -> UInt64 {
+  fileprivate static func searchKeyBits(at index: Int, in slots: [Slot]) -> UInt64 {
     var bits = Fingerprint()
-    bits.combine(slots[place].sequence, slots[place].prePrepare)
+    bits.combine(slots[index].sequence, slots[index].prePrepare)
     bits.combine(
-      Int(slots[place].handledPhase.rawValue), slots[place].hasBatch, slots[place].isExecutedEarly)
+      Int(slots[index].handledPhase.rawValue), slots[index].hasBatch, slots[index].isExecutedEarly)
     bits.combine(
-      slots[place].prepareVotes.searchKeyBits, slots[place].commitVotes.searchKeyBits,
-      slots[place].batches.searchKeyBits)
-    if !slots[place].certificate.isNil, let certificate = slots[place].certificate {
+      slots[index].prepareVotes.searchKeyBits, slots[index].commitVotes.searchKeyBits,
+      slots[index].batches.searchKeyBits)
+    if !slots[index].certificate.isNil, let certificate = slots[index].certificate {
       bits.combine(certificate.searchKeyBits)
     }
     return bits.bits
@@ -75,11 +79,11 @@ extension VoteSet {
   /// An order-independent hash of the votes.
   @inline(__always)
   fileprivate var searchKeyBits: UInt64 {
-    guard let only else {
+    guard let unanimousVote else {
       return reduce(0) { sum, vote in sum &+ Fingerprint.bits { $0.combine(vote) } }
     }
     // All votes agree, so hash their shared content and the set of senders.
-    return Fingerprint.bits { $0.combine(only.view, only.digest, Int(senders)) }
+    return Fingerprint.bits { $0.combine(unanimousVote.view, unanimousVote.digest, Int(senders)) }
   }
 }
 
@@ -87,7 +91,7 @@ extension PreparedProof {
   /// A hash of the PRE-PREPARE and of the numbers of valid and total PREPAREs.
   fileprivate var searchKeyBits: UInt64 {
     let matching = prepares.count {
-      $0.isOfAuthor && $0.view == view && $0.sequence == sequence && $0.digest == digest
+      $0.isFromClaimedSender && $0.view == view && $0.sequence == sequence && $0.digest == digest
     }
     return Fingerprint.bits { $0.combine(prePrepare, matching, prepares.count) }
   }
@@ -98,7 +102,7 @@ extension ViewChange {
   /// proves.
   fileprivate var searchKeyBits: UInt64 {
     let matching = stable.checkpoints.count {
-      $0.isOfAuthor && $0.sequence == stable.sequence && $0.digest == stable.digest
+      $0.isFromClaimedSender && $0.sequence == stable.sequence && $0.digest == stable.digest
     }
     var bits = Fingerprint()
     bits.combine(view, replica, signature, stable.sequence, stable.digest)
@@ -112,14 +116,14 @@ extension ViewChange {
 extension NewView {
   /// A hash of the NEW-VIEW that ignores the order of V but not the order of O.
   fileprivate var searchKeyBits: UInt64 {
-    let members = viewChanges.reduce(0) { $0 &+ $1.searchKeyBits }
-    return Fingerprint.bits { $0.combine(view, replica, signature, members, prePrepares) }
+    let viewChangesHash = viewChanges.reduce(0) { $0 &+ $1.searchKeyBits }
+    return Fingerprint.bits { $0.combine(view, replica, signature, viewChangesHash, prePrepares) }
   }
 }
 
 extension Message {
   /// A hash of the message that ignores the order in which its sender received the embedded votes.
-  public var situation: UInt64 {
+  public var searchKey: UInt64 {
     switch self {
     case .viewChange(let message): message.searchKeyBits
     case .newView(let message): message.searchKeyBits
@@ -132,17 +136,17 @@ extension Client {
   /// A hash of the client's outstanding requests, replies and queued operations, for detecting
   /// repeated states in a search.
   public var situation: UInt64 {
-    let answers = replies.reduce(0) { sum, reply in
+    let repliesHash = replies.reduce(0) { sum, reply in
       sum &+ Fingerprint.bits { $0.combine(reply) }
     }
     return Fingerprint.bits {
-      $0.combine(id, outstanding, answers, queue, lastTimestamp, view)
+      $0.combine(id, outstanding, repliesHash, queue, lastTimestamp, view)
       if isReading { $0.combine(true) }
       // With digest replies, the client's response to a timeout or a digest depends on whether it
       // has retried.
       if settings.usesDigestReplies { $0.combine(retries > 0) }
-      for other in others { $0.combine(other.request, other.replies) }
-      if !epochs.isEmpty || wantedEpoch > 0 { $0.combine(epochs.count, wantedEpoch) }
+      for other in pipelined { $0.combine(other.request, other.replies) }
+      if !epochs.isEmpty || requestedEpoch > 0 { $0.combine(epochs.count, requestedEpoch) }
     }
   }
 }

@@ -7,16 +7,16 @@ extension RuleSet: Fingerprintable {
   /// any fingerprint.
   public func combine(into fingerprint: inout Fingerprint) {
     var hashed: RuleSet = self
-    if fingerprint.usesFirstLayout { hashed.remove(.reconnect) }
+    if fingerprint.usesLegacyLayout { hashed.remove(.reconnect) }
     fingerprint.combine(!hashed.isEmpty)
     if hashed.isEmpty { return }
     for rule in Rule.allCases where hashed.contains(rule) {
-      fingerprint.combine(Self.names[Int(rule.rawValue)])
+      fingerprint.combine(Self.nameHashes[Int(rule.rawValue)])
     }
   }
 
   /// The fingerprint of each rule's name.
-  private static let names = Rule.allCases.map { rule in
+  private static let nameHashes = Rule.allCases.map { rule in
     var fingerprint = Fingerprint()
     fingerprint.combine(rule.name)
     return fingerprint.bits
@@ -30,7 +30,7 @@ extension Settings: Fingerprintable {
     fingerprint.combine(viewChangeTimeout, clientTimeout, rulesOff, primaries, idleInterval)
     // Only compatibility with release 0.1 is hashed: release 0.2 hashed nothing here, and its saved
     // sessions must still verify.
-    if compatibility == .first, !fingerprint.usesFirstLayout {
+    if compatibility == .first, !fingerprint.usesLegacyLayout {
       fingerprint.combine(Release.first.commit)
     }
     if spare > 0 { fingerprint.combine(spare) }
@@ -38,8 +38,8 @@ extension Settings: Fingerprintable {
     if let clockBound { fingerprint.combine(clockBound) }
     if hasOptimisations {
       // Fast reads imply the reply quorum, whether or not it is set as well.
-      let inForce: Optimisations = optimisations.union(hasFastReads ? .replyQuorum : [])
-      fingerprint.combine("optimisations", Int(inForce.rawValue), usesMACs ? keyRefresh : nil)
+      let effective: Optimisations = optimisations.union(hasFastReads ? .replyQuorum : [])
+      fingerprint.combine("optimisations", Int(effective.rawValue), usesMACs ? keyRefresh : nil)
     }
     if `protocol` != .pbft { fingerprint.combine(`protocol`.rawValue) }
   }

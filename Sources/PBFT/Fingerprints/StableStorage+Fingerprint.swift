@@ -2,17 +2,17 @@ extension StableStorage: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(view, isActive, viewChange, newView)
     // Sessions of release 0.2 were hashed with a constant here.
-    fingerprint.combine(fingerprint.usesFirstLayout ? lastExecutionView : View(0))
+    fingerprint.combine(fingerprint.usesLegacyLayout ? lastExecutionView : View(0))
     fingerprint.combine(stable, checkpoints, entries)
     if !epochs.isEmpty { fingerprint.combine(epochs) }
-    if let benign { fingerprint.combine(benign) }
+    if let crashTolerant { fingerprint.combine(crashTolerant) }
   }
 }
 
 extension StableStorage.Entry: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(sequence, accepted, prepared, committed, batches)
-    if !replaced.isEmpty || decided != nil { fingerprint.combine(replaced, decided) }
+    if !replacedDigests.isEmpty || decided != nil { fingerprint.combine(replacedDigests, decided) }
   }
 }
 

@@ -2,8 +2,8 @@
 ///
 /// There is nearly always just one batch, which is stored without an array.
 public struct Batches: Hashable, Sendable {
-  private var only: Batch?
-  private var others: [Batch] = []
+  private var firstBatch: Batch?
+  private var laterBatches: [Batch] = []
   /// An order-independent hash of the batches, updated on each append because a state-space search
   /// reads it often.
   private(set) var searchKeyBits = UInt64(0)
@@ -12,17 +12,17 @@ public struct Batches: Hashable, Sendable {
 
   mutating func append(_ batch: Batch) {
     searchKeyBits &+= Fingerprint.bits { $0.combine(batch) }
-    if only.isNil { only = batch } else { others.append(batch) }
+    if firstBatch.isNil { firstBatch = batch } else { laterBatches.append(batch) }
   }
 }
 
 extension Batches: RandomAccessCollection {
   public var startIndex: Int { 0 }
-  public var endIndex: Int { only.isNil ? 0 : 1 + others.count }
+  public var endIndex: Int { firstBatch.isNil ? 0 : 1 + laterBatches.count }
 
   public subscript(index: Int) -> Batch {
-    if index == 0, let only { return only }
-    return others[index - 1]
+    if index == 0, let firstBatch { return firstBatch }
+    return laterBatches[index - 1]
   }
 }
 

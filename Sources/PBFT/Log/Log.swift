@@ -32,7 +32,7 @@ public struct Log: Hashable, Sendable {
   @inline(__always)
   private func index(of n: SequenceNumber) -> Int {
     assert(hasSlot(n))
-    return indexWithoutGaps(n) ?? placeToBe(of: n)
+    return indexWithoutGaps(n) ?? insertionIndex(of: n)
   }
 
   @inline(__always)
@@ -53,23 +53,23 @@ public struct Log: Hashable, Sendable {
   mutating func addSlotIfMissing(_ n: SequenceNumber) { if !hasSlot(n) { insert(n) } }
 
   private mutating func insert(_ n: SequenceNumber) {
-    let place = placeToBe(of: n)
+    let position = insertionIndex(of: n)
     // Appending is cheaper than inserting at the end, and most sequence numbers arrive in order.
-    if place == slots.count {
+    if position == slots.count {
       slots.append(Slot(for: n))
     } else {
-      slots.insert(Slot(for: n), at: place)
+      slots.insert(Slot(for: n), at: position)
     }
   }
 
   /// Returns the index at which the slot for n is or belongs, searching from the end.
   @inline(never)
-  private func placeToBe(of n: SequenceNumber) -> Int {
+  private func insertionIndex(of n: SequenceNumber) -> Int {
     slots.lastIndex { $0.sequence < n }.map { $0 + 1 } ?? 0
   }
 
   /// The sequence numbers that have a slot, in ascending order.
-  var numbers: [SequenceNumber] { slots.map(\.sequence) }
+  var sequenceNumbers: [SequenceNumber] { slots.map(\.sequence) }
 
   /// Discards everything up to a stable checkpoint and moves the watermarks (§4.3).
   mutating func advance(to stable: SequenceNumber) {

@@ -127,11 +127,11 @@ public struct Slot: Hashable, Sendable {
   mutating func accept(_ prePrepare: PrePrepare, in settings: Settings) {
     self.prePrepare = prePrepare
     batchIndex = batches.firstIndex { $0.digest == prePrepare.digest }
-    countAgain(in: settings)
+    recountVotes(in: settings)
   }
 
   /// Recounts the matching votes after the PRE-PREPARE or the settings have changed.
-  mutating func countAgain(in settings: Settings) {
+  mutating func recountVotes(in settings: Settings) {
     prepareTally =
       prepareVotes.isEmpty ? 0 : prepareVotes.count { matches(prepare: $0, in: settings) }
     commitTally =
@@ -140,10 +140,10 @@ public struct Slot: Hashable, Sendable {
 
   /// Stores a batch, and links it to the accepted PRE-PREPARE if the digests match or
   /// `ignoringDigest` is set.
-  mutating func add(_ batch: Batch, whateverItsDigest: Bool = false) {
+  mutating func add(_ batch: Batch, ignoringDigest: Bool = false) {
     let index = batches.firstIndex { $0.digest == batch.digest } ?? batches.count
     if index == batches.count { batches.append(batch) }
-    if let prePrepare, batch.digest == prePrepare.digest || whateverItsDigest {
+    if let prePrepare, batch.digest == prePrepare.digest || ignoringDigest {
       batchIndex = index
     }
   }

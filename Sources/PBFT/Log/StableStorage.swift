@@ -40,7 +40,7 @@ public indirect enum StableRecord: Hashable, Sendable {
 
   /// The result that reports this write under its durability rule, with the record's sequence
   /// number and view.
-  public var finding: RuleResult? {
+  public var ruleResult: RuleResult? {
     guard let rule else { return nil }
     if let sequence, let view {
       return .accepted(rule, Values(.n, sequence.number, .view, view.number))
@@ -90,7 +90,7 @@ public indirect enum StableRecord: Hashable, Sendable {
   }
 
   /// A short name for the kind of record, such as `pre-prepared`.
-  public var word: String {
+  public var kindName: String {
     switch self {
     case .prePrepared: "pre-prepared"
     case .prepared: "prepared"
@@ -100,7 +100,7 @@ public indirect enum StableRecord: Hashable, Sendable {
     case .checkpoint: "checkpoint"
     case .stable: "stable"
     case .epoch: "epoch"
-    case .benign(let record): record.word
+    case .benign(let record): record.kindName
     case .decided: "decided"
     }
   }
@@ -124,7 +124,7 @@ public struct StableStorage: Hashable, Sendable {
     public internal(set) var batches: [Batch] = []
     /// With MACs, the other digests pre-prepared at this sequence number, each with its last view
     /// (the rest of the set Q).
-    public internal(set) var replaced: [Claims.Entry] = []
+    public internal(set) var replacedDigests: [Claims.Entry] = []
     /// The batch executed because f + 1 replicas reported it in DECIDED messages.
     public internal(set) var decided: Batch?
 
@@ -157,14 +157,14 @@ public struct StableStorage: Hashable, Sendable {
   /// The entries, sorted by sequence number.
   public private(set) var entries: [Entry] = []
   /// The disk contents of a VR or Multi-Paxos replica, which leaves the other properties empty.
-  public private(set) var benign: CrashTolerantDisk?
+  public private(set) var crashTolerant: CrashTolerantDisk?
   /// The highest view in which a request committed, used to restore `Replica.lastExecutionView`.
   private(set) var lastExecutionView: View = View(0)
 
   public init() {}
 
   /// Creates the storage of a VR or Multi-Paxos replica.
-  public init(_ benign: CrashTolerantDisk) { self.benign = benign }
+  public init(_ crashTolerant: CrashTolerantDisk) { self.crashTolerant = crashTolerant }
 
   /// Returns what survives a disk loss: nothing in PBFT, and at most the view and recovery count in
   /// VR (VR Revisited §4.3).
@@ -172,7 +172,8 @@ public struct StableStorage: Hashable, Sendable {
     guard settings.protocol.toleratesOnlyCrashes else { return StableStorage() }
     let keepsView: Bool =
       settings.protocol.hasRecovery && !settings.rulesOff.contains(.viewSurvives)
-    return StableStorage((benign ?? CrashTolerantDisk()).lost(keepingView: keepsView))
+    return StableStorage(
+      (crashTolerant ?? CrashTolerantDisk()).afterDataLoss(keepingView: keepsView))
   }
 
   public subscript(n: SequenceNumber) -> Entry? { entries.first { $0.sequence == n } }
@@ -180,25 +181,25 @@ public struct StableStorage: Hashable, Sendable {
   public mutating func write(_ record: StableRecord) {
     switch record {
     case .benign(let record):
-      if benign == nil { benign = CrashTolerantDisk() }
-      benign?.write(record)
+      if crashTolerant == nil { crashTolerant = CrashTolerantDisk() }
+      crashTolerant?.write(record)
     case .prePrepared(let prePrepare, let batch): accept(prePrepare, batch)
-    case .prepared(let proof, let batch): keep(proof, batch)
+    case .prepared(let proof, let batch): storeCertificate(proof, batch)
     case .committed(let prePrepare, let commits, let batch):
-      let place = place(of: prePrepare.sequence)
-      add(batch, at: place)
-      entries[place].committed = Committed(
+      let index = indexInsertingEntry(for: prePrepare.sequence)
+      add(batch, at: index)
+      entries[index].committed = Committed(
         prePrepare: prePrepare, commits: commits, batch: batch)
       if !batch.isNull { lastExecutionView = max(lastExecutionView, prePrepare.view) }
     case .decided(let sequence, let batch):
-      let place = place(of: sequence)
-      add(batch, at: place)
-      entries[place].decided = batch
+      let index = indexInsertingEntry(for: sequence)
+      add(batch, at: index)
+      entries[index].decided = batch
     case .viewChange(let viewChange):
       view = viewChange.view
       isActive = false
       self.viewChange = viewChange
-      for proof in viewChange.prepared { keep(proof, nil) }
+      for proof in viewChange.prepared { storeCertificate(proof, nil) }
     case .newView(let newView):
       view = newView.view
       isActive = true
@@ -229,36 +230,37 @@ public struct StableStorage: Hashable, Sendable {
   }
 
   private mutating func accept(_ prePrepare: PrePrepare, _ batch: Batch?) {
-    let place = place(of: prePrepare.sequence)
-    if let batch { add(batch, at: place) }
-    if let held = entries[place].accepted, held.view > prePrepare.view { return }
-    if let held = entries[place].accepted, !held.isSigned, held.digest != prePrepare.digest {
-      entries[place].replaced.removeAll {
-        $0.digest == held.digest || $0.digest == prePrepare.digest
+    let index = indexInsertingEntry(for: prePrepare.sequence)
+    if let batch { add(batch, at: index) }
+    if let stored = entries[index].accepted, stored.view > prePrepare.view { return }
+    if let stored = entries[index].accepted, !stored.isSigned, stored.digest != prePrepare.digest {
+      entries[index].replacedDigests.removeAll {
+        $0.digest == stored.digest || $0.digest == prePrepare.digest
       }
-      entries[place].replaced.append(Claims.Entry(held.sequence, held.digest, in: held.view))
+      entries[index].replacedDigests.append(
+        Claims.Entry(stored.sequence, stored.digest, in: stored.view))
     }
-    entries[place].accepted = prePrepare
+    entries[index].accepted = prePrepare
   }
 
-  private mutating func keep(_ proof: PreparedProof, _ batch: Batch?) {
-    let place = place(of: proof.sequence)
-    if let batch { add(batch, at: place) }
-    if let held = entries[place].prepared, held.view >= proof.view { return }
-    entries[place].prepared = proof
+  private mutating func storeCertificate(_ proof: PreparedProof, _ batch: Batch?) {
+    let index = indexInsertingEntry(for: proof.sequence)
+    if let batch { add(batch, at: index) }
+    if let stored = entries[index].prepared, stored.view >= proof.view { return }
+    entries[index].prepared = proof
   }
 
-  private mutating func add(_ batch: Batch, at place: Int) {
-    if entries[place].batch(batch.digest) == nil { entries[place].batches.append(batch) }
+  private mutating func add(_ batch: Batch, at index: Int) {
+    if entries[index].batch(batch.digest) == nil { entries[index].batches.append(batch) }
   }
 
   /// Returns the index of the entry for n, inserting an empty entry if needed.
-  private mutating func place(of n: SequenceNumber) -> Int {
-    let place = entries.firstIndex { $0.sequence >= n } ?? entries.count
-    if place == entries.count || entries[place].sequence != n {
-      entries.insert(Entry(sequence: n), at: place)
+  private mutating func indexInsertingEntry(for n: SequenceNumber) -> Int {
+    let index = entries.firstIndex { $0.sequence >= n } ?? entries.count
+    if index == entries.count || entries[index].sequence != n {
+      entries.insert(Entry(sequence: n), at: index)
     }
-    return place
+    return index
   }
 
   /// Discards records up to the stable checkpoint (§4.3).

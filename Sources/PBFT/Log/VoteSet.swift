@@ -6,9 +6,9 @@ struct VoteSet: Hashable, Sendable {
   private enum Content: Hashable, Sendable {
     case none
     /// Every vote equals this first vote except for its sender.
-    case alike(Vote)
+    case unanimous(Vote)
     /// The votes are stored individually, because they differ or a replica has voted twice.
-    case various([Vote])
+    case mixed([Vote])
   }
 
   private var content = Content.none
@@ -22,31 +22,31 @@ struct VoteSet: Hashable, Sendable {
   /// Adds a vote at the end.
   @inline(__always)
   mutating func append(_ vote: Vote) {
-    if isRepetition(vote) {
-      if count == 0 { content = .alike(vote) }
+    if keepsUnanimity(vote) {
+      if count == 0 { content = .unanimous(vote) }
       order |= UInt64(vote.replica.number) &<< UInt64(4 &* count)
     } else {
-      appendOther(vote)
+      appendIndividually(vote)
     }
     senders |= 1 &<< UInt16(vote.replica.number)
     count += 1
   }
 
-  private mutating func appendOther(_ vote: Vote) {
-    content = .various(self + [vote])
+  private mutating func appendIndividually(_ vote: Vote) {
+    content = .mixed(self + [vote])
     order = 0
   }
 
   /// Returns whether a vote is validly signed, matches all earlier votes and comes from a new
   /// sender.
   @inline(__always)
-  private func isRepetition(_ vote: Vote) -> Bool {
+  private func keepsUnanimity(_ vote: Vote) -> Bool {
     switch content {
-    case .none: vote.isPlain
-    case .alike(let first):
+    case .none: vote.isValidForAllReceivers
+    case .unanimous(let first):
       first.digest == vote.digest && first.view == vote.view && first.sequence == vote.sequence
-        && vote.isPlain && !contains(vote.replica)
-    case .various: false
+        && vote.isValidForAllReceivers && !contains(vote.replica)
+    case .mixed: false
     }
   }
 
@@ -57,13 +57,13 @@ struct VoteSet: Hashable, Sendable {
   }
 
   /// The first vote if all votes agree, or nil if they differ or there are none.
-  var only: Vote? { if case .alike(let first) = content { first } else { nil } }
+  var unanimousVote: Vote? { if case .unanimous(let first) = content { first } else { nil } }
 
   /// Removes all votes of a replica.
   mutating func remove(_ replica: ReplicaID) {
-    let kept = filter { $0.replica != replica }
+    let remainingVotes = filter { $0.replica != replica }
     removeAll()
-    for vote in kept { append(vote) }
+    for vote in remainingVotes { append(vote) }
   }
 
   @inline(__always)
@@ -77,8 +77,8 @@ extension VoteSet: RandomAccessCollection {
   subscript(index: Int) -> Vote {
     switch content {
     case .none: preconditionFailure("nobody has voted")
-    case .various(let votes): return votes[index]
-    case .alike(let first):
+    case .mixed(let votes): return votes[index]
+    case .unanimous(let first):
       let replica = ReplicaID(Int(order >> UInt64(4 * index) & 15))
       return Vote(
         view: first.view, sequence: first.sequence, digest: first.digest, replica: replica,
@@ -99,23 +99,23 @@ struct Vote: Hashable, Sendable {
   private let sender: Int32
   /// The signature's packed bits without the authenticator, which keeps a vote at seven machine
   /// words.
-  private let verdict: Int32
+  private let signatureBits: Int32
 
   @inline(__always)
   init(
     view: View, sequence: SequenceNumber, digest: Digest, replica: ReplicaID, signature: Signature
   ) {
     (self.view, self.sequence, self.digest) = (view, sequence, digest)
-    (sender, verdict) = (Int32(replica.number), signature.word)
+    (sender, signatureBits) = (Int32(replica.number), signature.packedBits)
   }
 
   var replica: ReplicaID { ReplicaID(Int(sender)) }
 
-  var signature: Signature { @inline(__always) get { Signature(word: verdict) } }
+  var signature: Signature { @inline(__always) get { Signature(packedBits: signatureBits) } }
 
   /// Whether the vote is signed by its claimed sender and valid for every receiver.
   @inline(__always)
-  var isPlain: Bool { signature.isSignedBy(replica) }
+  var isValidForAllReceivers: Bool { signature.isSignedBy(replica) }
 }
 
 /// The two rounds of voting on a PRE-PREPARE (§4.2).

@@ -28,9 +28,9 @@ public struct Status: Signed {
   public let lastExecuted: SequenceNumber
   /// The missing messages for each logged sequence number that the sender has not committed in its
   /// view.
-  public let lacks: [MissingMessages]
+  public let missing: [MissingMessages]
   /// The number of resend periods since the sender last made progress.
-  public let periods: Int
+  public let periodsWithoutProgress: Int
   public let replica: ReplicaID
   public let signature: Signature
 
@@ -38,12 +38,12 @@ public struct Status: Signed {
     view: View, isActive: Bool, lowWatermark: SequenceNumber, lastExecuted: SequenceNumber,
     lacks: [MissingMessages], periods: Int, replica: ReplicaID, by signer: Signer
   ) {
-    self.periods = periods
+    self.periodsWithoutProgress = periods
     self.view = view
     self.isActive = isActive
     self.lowWatermark = lowWatermark
     self.lastExecuted = lastExecuted
-    self.lacks = lacks
+    self.missing = lacks
     self.replica = replica
     signature = signer.sign(as: .replica(replica), in: nil) {
       .status(view, isActive, lowWatermark, lastExecuted, lacks, periods, replica)

@@ -50,17 +50,17 @@ extension Encoder {
 
   static func status(
     _ view: View, _ isActive: Bool, _ lowWatermark: SequenceNumber, _ lastExecuted: SequenceNumber,
-    _ lacks: [MissingMessages], _ periods: Int, _ replica: ReplicaID
+    _ missing: [MissingMessages], _ periodsWithoutProgress: Int, _ replica: ReplicaID
   ) -> Encoder {
     var encoder: Encoder = Encoder(tag: "STATUS")
     encoder.append(
-      each: view.number, isActive ? 1 : 0, lowWatermark.number, lastExecuted.number, lacks.count)
-    for lack in lacks {
+      each: view.number, isActive ? 1 : 0, lowWatermark.number, lastExecuted.number, missing.count)
+    for entry in missing {
       encoder.append(
-        each: lack.sequence.number, lack.hasPrePrepare ? 1 : 0, Int(lack.prepares),
-        Int(lack.commits))
+        each: entry.sequence.number, entry.hasPrePrepare ? 1 : 0, Int(entry.prepares),
+        Int(entry.commits))
     }
-    encoder.append(each: periods, replica.index)
+    encoder.append(each: periodsWithoutProgress, replica.index)
     return encoder
   }
 

@@ -17,20 +17,23 @@ public struct EpochProof: Hashable, Sendable {
 
   /// Returns the stable checkpoint at which the epoch begins; `earlier` lists the memberships from
   /// all earlier reconfigurations.
-  func stable(after earlier: some Sequence<Membership>) -> StableProof {
+  func startingCheckpoint(after earlier: some Sequence<Membership>) -> StableProof {
     StableProof(
       sequence: members.since, digest: Snapshot.digest(of: service, Array(earlier) + [members]),
       checkpoints: checkpoints)
   }
 
   /// Returns how many of the previous members have signed a valid CHECKPOINT in the proof.
-  func signers(among before: Membership, after earlier: some Sequence<Membership>) -> Int {
-    let stable = stable(after: earlier)
+  func signerCount(among previousMembers: Membership, after earlier: some Sequence<Membership>)
+    -> Int
+  {
+    let stable = startingCheckpoint(after: earlier)
     let signers = checkpoints.filter {
-      $0.isOfAuthor && $0.isSigned && $0.isVote(of: before) && $0.sequence == stable.sequence
+      $0.isFromClaimedSender && $0.isSigned && $0.isVote(of: previousMembers)
+        && $0.sequence == stable.sequence
         && $0.digest == stable.digest
     }
-    return before.count(of: ReplicaSet(signers.map(\.replica)))
+    return previousMembers.count(of: ReplicaSet(signers.map(\.replica)))
   }
 }
 
@@ -50,6 +53,6 @@ public struct Epoch: Hashable, Sendable {
     self.number = number
     self.proofs = proofs
     self.sender = sender
-    signature = signer.signing.sign(as: sender, in: nil) { .epoch(number, proofs, sender) }
+    signature = signer.usingSignatures.sign(as: sender, in: nil) { .epoch(number, proofs, sender) }
   }
 }

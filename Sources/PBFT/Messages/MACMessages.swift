@@ -33,6 +33,8 @@ public struct NewKey: Signed {
   public init(counter: Int, replica: ReplicaID, by signer: Signer) {
     self.counter = counter
     self.replica = replica
-    signature = signer.signing.sign(as: .replica(replica), in: nil) { .newKey(counter, replica) }
+    signature = signer.usingSignatures.sign(as: .replica(replica), in: nil) {
+      .newKey(counter, replica)
+    }
   }
 }

@@ -54,7 +54,7 @@ extension Message {
       .status(
         Status(
           view: change?.view ?? m.view, isActive: m.isActive, lowWatermark: m.lowWatermark,
-          lastExecuted: m.lastExecuted, lacks: m.lacks, periods: m.periods,
+          lastExecuted: m.lastExecuted, lacks: m.missing, periods: m.periodsWithoutProgress,
           replica: change?.sender ?? m.replica, by: key))
     case .fetch(let m):
       .fetch(Fetch(m.item.altered(change), replica: change?.sender ?? m.replica, by: key))
@@ -90,7 +90,7 @@ extension Message {
   }
 
   /// A copy of the message with corrupted bytes, which verifies under no key.
-  public var corrupted: Message { altered(nil, by: Signer.broken.making(authenticator)) }
+  public var corrupted: Message { altered(nil, by: Signer.broken.withAuthenticator(authenticator)) }
 }
 
 // These message types have their own `altered` methods because they are also embedded in other

@@ -91,7 +91,7 @@ extension Message.Kind {
   /// Returns whether this message name has a different purpose in the given protocol than in PBFT.
   ///
   /// For example, COMMIT is a vote in PBFT but the leader's announcement in the other protocols.
-  public func isFalseFriend(in protocol: ReplicationProtocol) -> Bool {
+  public func roleDiffersFromPBFT(in protocol: ReplicationProtocol) -> Bool {
     role(in: `protocol`) != role(in: .pbft)
   }
 }

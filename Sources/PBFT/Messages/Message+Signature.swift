@@ -50,7 +50,9 @@ extension Message {
     case .viewChange(let m): ViewChange.content(m.view, m.evidence, m.replica)
     case .newView(let m): .newView(m.view, m.viewChanges, m.prePrepares, m.replica)
     case .status(let m):
-      .status(m.view, m.isActive, m.lowWatermark, m.lastExecuted, m.lacks, m.periods, m.replica)
+      .status(
+        m.view, m.isActive, m.lowWatermark, m.lastExecuted, m.missing, m.periodsWithoutProgress,
+        m.replica)
     case .fetch(let m): .item("FETCH", m.item, m.replica)
     case .data(let m): .item("DATA", m.item, m.replica)
     case .epoch(let m): .epoch(m.number, m.proofs, m.sender)

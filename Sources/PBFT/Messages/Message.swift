@@ -59,7 +59,7 @@ public indirect enum Message: Hashable, Sendable {
     case learn = "LEARN"
 
     /// A one- or two-letter abbreviation for narrow displays.
-    public var short: String {
+    public var abbreviation: String {
       switch self {
       case .request: "RQ"
       case .prePrepare: "PP"
@@ -166,14 +166,14 @@ public indirect enum Message: Hashable, Sendable {
   }
 
   /// Whether the message was signed by its claimed sender.
-  public var isOfAuthor: Bool { signedBy == author }
+  public var isFromClaimedSender: Bool { signedBy == author }
 
   /// Returns whether `receiver` can verify that the message comes from its claimed sender (§4).
   public func isAuthentic(for receiver: ReplicaID) -> Bool {
     switch self {
-    case .epoch: isOfAuthor
+    case .epoch: isFromClaimedSender
     case .benign(let message): message.signature.isSignedBy(message.replica)
-    default: isOfAuthor && signature.canTell(receiver)
+    default: isFromClaimedSender && signature.isVerifiable(by: receiver)
     }
   }
 

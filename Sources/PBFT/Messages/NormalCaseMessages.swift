@@ -43,9 +43,9 @@ public struct Prepare: Signed {
   }
 
   /// Rebuilds a PREPARE from a vote stored in the log.
-  init(_ ballot: Vote) {
-    (view, sequence, digest) = (ballot.view, ballot.sequence, ballot.digest)
-    (replica, signature) = (ballot.replica, ballot.signature)
+  init(_ vote: Vote) {
+    (view, sequence, digest) = (vote.view, vote.sequence, vote.digest)
+    (replica, signature) = (vote.replica, vote.signature)
   }
 
   /// The PREPARE in the form that the log stores.
@@ -77,9 +77,9 @@ public struct Commit: Signed {
   }
 
   /// Rebuilds a COMMIT from a vote stored in the log.
-  init(_ ballot: Vote) {
-    (view, sequence, digest) = (ballot.view, ballot.sequence, ballot.digest)
-    (replica, signature) = (ballot.replica, ballot.signature)
+  init(_ vote: Vote) {
+    (view, sequence, digest) = (vote.view, vote.sequence, vote.digest)
+    (replica, signature) = (vote.replica, vote.signature)
   }
 
   /// The COMMIT in the form that the log stores.

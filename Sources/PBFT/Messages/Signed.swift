@@ -7,7 +7,7 @@ public protocol Signed: Hashable, Sendable {
 
 extension Signed {
   /// Whether the message was signed by its claimed sender.
-  @inlinable public var isOfAuthor: Bool { signature.signedBy == .replica(replica) }
+  @inlinable public var isFromClaimedSender: Bool { signature.signedBy == .replica(replica) }
 
   /// Whether the message has a digital signature, which third parties can verify, rather than MACs.
   public var isSigned: Bool { signature.authenticator.isEmpty }

@@ -35,16 +35,17 @@ public struct StableProof: Hashable, Sendable {
 
 extension StableProof {
   /// Returns a copy that keeps only the first valid, matching CHECKPOINT from each member.
-  func withoutPadding(by members: Membership, for receiver: ReplicaID) -> StableProof {
-    var proving: [Checkpoint] = []
-    for one in checkpoints
-    where one.sequence == sequence && one.digest == digest && one.isAuthentic(for: receiver)
-      && one.isVote(of: members)
-      && !proving.contains(where: { $0.replica == one.replica })
+  func keepingValidCheckpoints(from members: Membership, for receiver: ReplicaID) -> StableProof {
+    var validCheckpoints: [Checkpoint] = []
+    for checkpoint in checkpoints
+    where checkpoint.sequence == sequence && checkpoint.digest == digest
+      && checkpoint.isAuthentic(for: receiver)
+      && checkpoint.isVote(of: members)
+      && !validCheckpoints.contains(where: { $0.replica == checkpoint.replica })
     {
-      proving.append(one)
+      validCheckpoints.append(checkpoint)
     }
-    return StableProof(sequence: sequence, digest: digest, checkpoints: proving)
+    return StableProof(sequence: sequence, digest: digest, checkpoints: validCheckpoints)
   }
 }
 

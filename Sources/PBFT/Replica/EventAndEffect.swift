@@ -70,8 +70,8 @@ public enum Phase: UInt8, Hashable, Comparable, Sendable, CaseIterable {
   /// Returns the phases that a sequence number goes through in a protocol, in order.
   public static func all(in protocol: ReplicationProtocol) -> [Phase] { `protocol`.phases }
 
-  @inlinable public static func < (one: Self, other: Self) -> Bool {
-    one.rawValue < other.rawValue
+  @inlinable public static func < (lhs: Self, rhs: Self) -> Bool {
+    lhs.rawValue < rhs.rawValue
   }
 }
 

@@ -77,7 +77,7 @@ package enum EarlierBehaviour: Sendable {
 extension Settings {
   /// Whether `compat=` names a release that had this behaviour.
   @inline(__always)
-  package func restores(_ behaviour: EarlierBehaviour) -> Bool {
+  package func usesLegacy(_ behaviour: EarlierBehaviour) -> Bool {
     switch compatibility {
     case nil: false
     case .first: true

@@ -4,8 +4,8 @@ extension Replica {
   /// slot prepared.
   public mutating func use(_ settings: Settings, into effects: inout [Effect]) {
     use(settings)
-    if isOn(.garbageCollection), let proof = undiscarded {
-      undiscarded = nil
+    if isOn(.garbageCollection), let proof = deferredStableProof {
+      deferredStableProof = nil
       moveWatermarks(proof, &effects)
     }
     if satisfies(.active, isActive) { advanceAllPhases(&effects) }
@@ -19,8 +19,8 @@ extension Replica {
   public mutating func use(_ settings: Settings) {
     precondition(settings.logSize == self.settings.logSize, "L cannot change in a running world")
     self.settings = settings
-    followEpoch()
+    updateMembership()
     log.window = settings.logWindow
-    for place in log.slots.indices { log.slots[place].countAgain(in: self.settings) }
+    for index in log.slots.indices { log.slots[index].recountVotes(in: self.settings) }
   }
 }

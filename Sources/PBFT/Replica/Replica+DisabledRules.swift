@@ -11,7 +11,7 @@ extension Replica {
   /// whether there was any.
   mutating func executeOutOfOrder(_ effects: inout [Effect]) -> Bool {
     var executedAny: Bool = false
-    for n in log.numbers {
+    for n in log.sequenceNumbers {
       guard let batch = committedBatch(at: n), !log[at: n].isExecutedEarly else { continue }
       log[at: n].isExecutedEarly = true
       executedAny = true
@@ -32,7 +32,7 @@ extension Replica {
   /// Records a stable checkpoint but keeps the log and watermarks, while the rule
   /// `garbage-collection` is disabled.
   mutating func keepLog(despite proof: StableProof, _ effects: inout [Effect]) {
-    undiscarded = proof
+    deferredStableProof = proof
     effects.observe(.stable(proof, low: low, high: high))
   }
 
@@ -41,7 +41,7 @@ extension Replica {
   /// With the rule `timer-on-request` (§4.4) disabled, only such a request starts the timer, so a
   /// silent primary is never suspected.
   @inline(__always)
-  var firstProposed: Request? {
+  var firstProposedRequest: Request? {
     waiting.first { [log] entry in
       log.slots.contains { $0.batch?.requests.contains(entry.request) ?? false }
     }?.request

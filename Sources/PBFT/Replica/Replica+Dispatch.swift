@@ -13,7 +13,8 @@ extension Replica {
     case .timer(.keyRefresh, let token): keyTimerFired(token, &effects)
     case .timer(.retry, _): break
     case .restart: restart(&effects)
-    case .reconnected(let other, let isWhole): handleReconnection(other, isWhole: isWhole, &effects)
+    case .reconnected(let peer, let isBidirectional):
+      handleReconnection(peer, isBidirectional: isBidirectional, &effects)
     }
     finishEvent(&effects)
   }
@@ -37,7 +38,7 @@ extension Replica {
   /// Retries deferred work and updates the timers; called at the end of every event.
   @inline(__always)
   mutating func finishEvent(_ effects: inout [Effect]) {
-    if settings.hasOptimisations { continueOptimisations(&effects) }
+    if settings.hasOptimisations { retryDeferredWork(&effects) }
     updateResendTimer(&effects)
     if settings.idleInterval != nil { updateIdleTimer(&effects) }
     // Every handler relies on these invariants, whichever rules are disabled.
@@ -90,7 +91,7 @@ extension Replica {
     case .commit(let vote): (sender, signature) = (vote.replica, vote.signature)
     default: return false
     }
-    return signature.isSignedBy(sender) && settings.members.contains(sender) && hasOnlyFounders
+    return signature.isSignedBy(sender) && settings.members.contains(sender) && hasInitialMembership
       && !settings.usesMACs
   }
 
@@ -112,13 +113,13 @@ extension Replica {
 
   /// Processes a message that was buffered for the view just entered.
   mutating func receiveBuffered(_ message: Message, _ effects: inout [Effect]) {
-    processLater(message, &effects) { replica, effects in
+    processDeferred(message, &effects) { replica, effects in
       replica.receive(message, link: message.author, &effects)
     }
   }
 
   /// Handles a message that was held back, and reports the verdict before the effects that follow.
-  mutating func processLater(
+  mutating func processDeferred(
     _ message: Message, _ effects: inout [Effect],
     by handle: (inout Replica, inout [Effect]) -> RuleResult
   ) {

@@ -19,19 +19,19 @@ extension Replica {
     _ kind: ReportingOptions, _ observation: @autoclosure () -> Observation,
     _ effects: inout [Effect]
   ) {
-    if tells.contains(kind) { effects.observe(observation()) }
+    if reporting.contains(kind) { effects.observe(observation()) }
   }
 
   /// Reports a result if the reporting options ask for details.
   @inline(__always)
   func reportDetail(_ result: @autoclosure () -> RuleResult, _ effects: inout [Effect]) {
-    if tells.contains(.details) { effects.report(result()) }
+    if reporting.contains(.details) { effects.report(result()) }
   }
 
   /// Reports that a sequence number has reached a phase, with the votes that it has.
   @inline(__always)
   func reportPhase(_ phase: Phase, of n: SequenceNumber, _ effects: inout [Effect]) {
-    guard tells.contains(.phases), let prePrepare = log[at: n].prePrepare else { return }
+    guard reporting.contains(.phases), let prePrepare = log[at: n].prePrepare else { return }
     let result: RuleResult =
       switch phase {
       case .prepared:
@@ -44,8 +44,8 @@ extension Replica {
   }
 
   /// Reports the rules that derived the NEW-VIEW's set O from V, and that the view has begun.
-  func reportEntry(_ newView: NewView, _ selection: Selection, _ effects: inout [Effect]) {
-    if tells.contains(.details) {
+  func reportViewEntered(_ newView: NewView, _ selection: Selection, _ effects: inout [Effect]) {
+    if reporting.contains(.details) {
       let results: [RuleResult] =
         settings.usesMACs
         ? decision(on: newView.viewChanges).ruleResults
@@ -63,9 +63,9 @@ extension Replica {
     if waiting.contains(where: { $0.request == request && $0.isAssigned }) {
       return .proposed(upTo: lastAssigned)
     }
-    if nextNumber > epochEnd { return .waitsForNextEpoch(after: epochEnd) }
-    if mayAssign(nextNumber) { return .notProposed(lastAssigned: lastAssigned) }
-    return .noFreeNumber(
+    if nextSequence > epochEnd { return .waitsForNextEpoch(after: epochEnd) }
+    if mayAssign(nextSequence) { return .notProposed(lastAssigned: lastAssigned) }
+    return .noFreeSequenceNumber(
       lastAssigned.next, executed: lastExecuted, window: settings.assignAhead, high: high)
   }
 
@@ -73,6 +73,6 @@ extension Replica {
   @inline(__always)
   func reportGap(below n: SequenceNumber, _ effects: inout [Effect]) {
     guard n > lastExecuted, transfer.isNil, isOn(.executeInOrder) else { return }
-    reportDetail(.waitsForLowerNumber(n, executed: lastExecuted), &effects)
+    reportDetail(.waitsForLowerSequence(n, executed: lastExecuted), &effects)
   }
 }

@@ -10,7 +10,7 @@ public struct Replica: Hashable, Sendable {
   /// The replica's private keys.
   public internal(set) var signer: Signer
   /// The optional observations that the replica adds to its effects.
-  public package(set) var tells: ReportingOptions
+  public package(set) var reporting: ReportingOptions
 
   /// The view, log, CHECKPOINTs and VIEW-CHANGEs (§4.2), grouped because a reconfiguration replaces
   /// them together.
@@ -20,18 +20,18 @@ public struct Replica: Hashable, Sendable {
   /// The service's state and the last-reply table after `lastExecuted`.
   public internal(set) var state = Snapshot()
   /// The newest unexecuted request of each client, in order of receipt.
-  public internal(set) var waiting: [Waiting] = []
+  public internal(set) var waiting: [WaitingRequest] = []
 
   /// The proof of the last stable checkpoint.
   public internal(set) var stable = StableProof.start
   /// The proof of the latest stable checkpoint, saved while the rule `garbage-collection` is
   /// disabled.
-  var undiscarded: StableProof?
+  var deferredStableProof: StableProof?
   /// The replica's own checkpoints, in order from the last stable checkpoint.
   public internal(set) var ownCheckpoints: [OwnCheckpoint] = []
 
   /// Messages of views not yet entered, in order of arrival.
-  public internal(set) var future: [Message] = []
+  public internal(set) var bufferedMessages: [Message] = []
   /// The last view in which the replica executed a new request; release 0.1 computes its back-off
   /// from this view.
   var lastExecutionView: View = View(0)
@@ -50,20 +50,20 @@ public struct Replica: Hashable, Sendable {
   var resendToken: Int?
   /// The token of the primary's idle timer, or nil if the timer is not running.
   var idleToken: Int?
-  var resendMark = ResendMark()
+  var progressAtResendTimerStart = ProgressMarker()
   /// Whether the replica has seen evidence that it missed messages, and so should send a STATUS.
   var isBehind = false
   /// Whether the replica has ever requested missed messages; tracked only in a reconfigurable
   /// cluster.
-  var hasAskedForHelp: Bool = false
+  var hasRequestedCatchUp: Bool = false
   /// How many resend periods have passed without progress.
-  var periodsInVain = 0
-  var lastToken = 0
+  var periodsWithoutProgress = 0
+  var lastTimerToken = 0
   var keys: Boxed<KeyRefreshState> = .empty
   var optimisationState: Boxed<OptimisationState> = .empty
 
   /// A request that waits for its execution.
-  public struct Waiting: Hashable, Sendable {
+  public struct WaitingRequest: Hashable, Sendable {
     public let request: Request
     /// Whether this replica, as primary, has assigned the request a sequence number in the current
     /// view.
@@ -92,8 +92,8 @@ public struct Replica: Hashable, Sendable {
     /// afterwards (not in the paper).
     ///
     /// Trying silent replicas one at a time could outlast the other replicas' view-change timeout.
-    package func asked(under settings: Settings) -> [ReplicaID] {
-      attempt == 0 || settings.restores(.askingOneSourceAtATime)
+    package func sourcesToAsk(under settings: Settings) -> [ReplicaID] {
+      attempt == 0 || settings.usesLegacy(.askingOneSourceAtATime)
         ? [source] : [source] + sources.filter { $0 != source }
     }
 
@@ -101,7 +101,7 @@ public struct Replica: Hashable, Sendable {
     ///
     /// The original sources may have left the cluster, in which case the current members hold the
     /// state.
-    mutating func turnToNext(orOneOf members: [ReplicaID]) {
+    mutating func advanceSource(adding members: [ReplicaID]) {
       attempt += 1
       for member in members where !sources.contains(member) { sources.append(member) }
     }
@@ -124,7 +124,7 @@ public struct Replica: Hashable, Sendable {
 
   /// A record of the replica's progress, used to detect whether it has advanced since the resend
   /// timer was set.
-  struct ResendMark: Hashable, Sendable {
+  struct ProgressMarker: Hashable, Sendable {
     var view = View(0)
     var isActive = true
     var lastExecuted = SequenceNumber.zero
@@ -136,7 +136,7 @@ public struct Replica: Hashable, Sendable {
 
   public init(
     _ id: ReplicaID, settings: Settings, signer: Signer,
-    telling tells: ReportingOptions = .everything
+    telling reporting: ReportingOptions = .everything
   ) {
     precondition(
       id.index < settings.machineCount, "\(id) is not one of \(settings.machineCount) machines")
@@ -144,8 +144,8 @@ public struct Replica: Hashable, Sendable {
     self.id = id
     self.settings = settings
     self.signer = settings.usesMACs ? signer.usingMACs(for: settings.machines) : signer
-    self.tells = tells
-    epochState = EpochState(settings.founders, low: .zero, window: settings.logWindow)
+    self.reporting = reporting
+    epochState = EpochState(settings.initialMembers, low: .zero, window: settings.logWindow)
   }
 
   // These accessors, like other read-only helpers that run for every message, are inlined because a
@@ -167,20 +167,20 @@ public struct Replica: Hashable, Sendable {
 
   /// Whether h < n ≤ H (§4.2); disabled rules can remove either bound.
   @inline(__always)
-  func admits(_ n: SequenceNumber) -> Bool {
+  func isWithinWatermarks(_ n: SequenceNumber) -> Bool {
     log.contains(n)
-      || (settings.isWindowOpen && n > (isOff(.withinWatermarks) ? .zero : low))
+      || (settings.ignoresHighWatermark && n > (isOff(.withinWatermarks) ? .zero : low))
   }
 
   /// Replaces the signer with another of the same owner, to continue a simulation under a different
   /// signature scheme.
   public mutating func use(_ signer: Signer) {
-    self.signer = signer.grown(to: self.signer.epoch).continuing(self.signer)
+    self.signer = signer.advanced(toEpoch: self.signer.epoch).withSessionKeys(of: self.signer)
   }
 
   mutating func nextToken() -> Int {
-    lastToken += 1
-    return lastToken
+    lastTimerToken += 1
+    return lastTimerToken
   }
 
   /// Whether a timer that fires is the one that is running, or was fired by the user.

@@ -1,6 +1,6 @@
 /// The configuration shared by all replicas of a cluster.
 public struct Settings: Hashable, Sendable {
-  public var cluster: Cluster { didSet { recount() } }
+  public var cluster: Cluster { didSet { resetMembership() } }
   /// The replication protocol that the replicas run.
   public private(set) var `protocol` = ReplicationProtocol.pbft
   /// *K*: a checkpoint is taken after each execution of a sequence number divisible by it (§4.3).
@@ -18,7 +18,7 @@ public struct Settings: Hashable, Sendable {
   /// The protocol rules that are disabled.
   public var rulesOff: RuleSet { didSet { updateThresholds() } }
   /// The policy that assigns a primary to each view (§4).
-  public var primaries: PrimaryRotation { didSet { recount() } }
+  public var primaries: PrimaryRotation { didSet { resetMembership() } }
   /// How long a primary stays idle before it proposes the null request, or nil if it never does.
   ///
   /// In VR and Multi-Paxos this is the ``heartbeat`` interval.
@@ -64,7 +64,7 @@ public struct Settings: Hashable, Sendable {
     self.primaries = primaries
     self.idleInterval = idleInterval
     self.spare = spare
-    members = Membership(cluster, leading: primaries)
+    members = Membership(cluster, rotation: primaries)
     needs = Thresholds(cluster, without: rulesOff)
   }
 
@@ -81,7 +81,7 @@ public struct Settings: Hashable, Sendable {
 
   /// The rules that the user has disabled, which excludes `authentic` in VR and Multi-Paxos, where
   /// it is off by default.
-  public var takenAway: [Rule] {
+  public var rulesDisabledByUser: [Rule] {
     rulesOff.rules.filter { $0 != .authentic || !`protocol`.toleratesOnlyCrashes }
   }
 
@@ -97,7 +97,7 @@ public struct Settings: Hashable, Sendable {
   /// If nil, followers run their timer only while work is pending.
   public var heartbeat: Duration? { `protocol`.toleratesOnlyCrashes ? idleInterval : nil }
 
-  private mutating func recount() { members = founders }
+  private mutating func resetMembership() { members = initialMembers }
 
   private mutating func updateThresholds() {
     needs = Thresholds(members.cluster, without: rulesOff)
@@ -109,12 +109,13 @@ public struct Settings: Hashable, Sendable {
   public var isReconfigurable: Bool {
     @inline(__always) get {
       spare > 0
-        || (cluster.replicaCount == 16 && `protocol` == .pbft && !restores(.fixedClusterOfSixteen))
+        || (cluster.replicaCount == 16 && `protocol` == .pbft
+          && !usesLegacy(.fixedClusterOfSixteen))
     }
   }
 
   /// The membership before any reconfiguration: every replica of the cluster.
-  public var founders: Membership { Membership(cluster, leading: primaries) }
+  public var initialMembers: Membership { Membership(cluster, rotation: primaries) }
 
   /// Switches to a membership, which determines the vote thresholds and the primaries.
   package mutating func adopt(_ members: Membership) { self.members = members }
@@ -142,7 +143,7 @@ public struct Settings: Hashable, Sendable {
 
   /// Whether sequence numbers above the high watermark are accepted, because the watermark check or
   /// garbage collection is disabled.
-  public var isWindowOpen: Bool {
+  public var ignoresHighWatermark: Bool {
     rulesOff.contains(.withinWatermarks) || rulesOff.contains(.garbageCollection)
   }
 
@@ -151,16 +152,17 @@ public struct Settings: Hashable, Sendable {
   public var resendPeriod: Duration { Duration(microseconds: viewChangeTimeout.microseconds / 2) }
 
   /// The result of checking that there are at least 3f + 1 replicas (§3).
-  public var size: RuleResult {
-    let values = Values(.have, cluster.replicaCount, .need, cluster.leastCount)
-    return cluster.hasRightSize ? .accepted(.clusterSize, values) : .refused(.clusterSize, values)
+  public var clusterSizeResult: RuleResult {
+    let values = Values(.have, cluster.replicaCount, .need, cluster.minimumReplicaCount)
+    return cluster.hasEnoughReplicas
+      ? .accepted(.clusterSize, values) : .refused(.clusterSize, values)
   }
 
   /// An error message for the first invalid setting, or nil if all settings are valid.
   public var problem: String? {
     if let optimisationProblem { return optimisationProblem }
     if `protocol`.toleratesOnlyCrashes { return crashTolerantProblem }
-    if size.verdict == .refused, !rulesOff.contains(.clusterSize) {
+    if clusterSizeResult.verdict == .refused, !rulesOff.contains(.clusterSize) {
       return "n = \(cluster.replicaCount): PBFT needs 4 to 16 replicas to tolerate a fault "
         + "(add `without=cluster-size` to allow 3)"
     }
@@ -187,7 +189,7 @@ public struct Settings: Hashable, Sendable {
     if !(1...64).contains(batchSize) {
       return "batch = \(batchSize): expected a batch size from 1 to 64"
     }
-    if let timesProblem { return timesProblem }
+    if let timeoutProblem { return timeoutProblem }
     if !(1...8).contains(outstanding) {
       return "outstanding = \(outstanding): expected a number from 1 to 8"
     }
@@ -201,7 +203,7 @@ public struct Settings: Hashable, Sendable {
   }
 
   /// An error message if the view-change or client timeout is out of range, otherwise nil.
-  private var timesProblem: String? {
+  private var timeoutProblem: String? {
     if viewChangeTimeout < .milliseconds(2) || viewChangeTimeout > .seconds(3_600) {
       return "T = \(viewChangeTimeout.inLargestUnit): expected a timeout from 2 ms to 3600 s"
     }
@@ -213,7 +215,7 @@ public struct Settings: Hashable, Sendable {
 
   /// The conflict among these settings under VR or Multi-Paxos, if there is one.
   private var crashTolerantProblem: String? {
-    if let timesProblem { return timesProblem }
+    if let timeoutProblem { return timeoutProblem }
     if let heartbeat, heartbeat < .milliseconds(1) {
       return "heartbeat = \(heartbeat.inLargestUnit): expected 1 ms or more"
     }

@@ -6,85 +6,87 @@ extension RuleResult {
   /// For example, counting the second of three required COMMITs implies "not yet" for the rules
   /// `committed` and `quorum`. A vote or reply that falls short of its threshold is reported under
   /// the rule that is still waiting.
-  public func conclusions(of kind: Message.Kind? = nil, _ tell: (RuleResult) -> Void) {
-    let holds = verdict == .accepted
+  public func conclusions(of kind: Message.Kind? = nil, _ report: (RuleResult) -> Void) {
+    let isAccepted = verdict == .accepted
     let have = values[.have] ?? 0
     let isEnough = have >= values[.need] ?? 0
     // An unsatisfied implied rule inherits a rejected or ignored verdict, and otherwise gets "not
     // yet".
-    let lack = verdict == .refused || verdict == .nothingNew ? verdict : .notYet
-    func follows(_ rule: Rule, _ holds: Bool) {
-      tell(RuleResult(rule, holds ? .accepted : lack, values))
+    let unsatisfiedVerdict = verdict == .refused || verdict == .nothingNew ? verdict : .notYet
+    func reportImplied(_ rule: Rule, _ isSatisfied: Bool) {
+      report(RuleResult(rule, isSatisfied ? .accepted : unsatisfiedVerdict, values))
     }
     switch rule {
     // A reply counts as accepted only once its quorum is complete, and a STATUS only if it caused
     // messages to be resent.
     case .replyQuorum, .tentativeQuorum, .readQuorum, .writeQuorum, .viewChangeAck:
-      follows(rule, holds && isEnough)
-    case .statusHelps: follows(rule, holds && have > 0)
-    default: tell(self)
+      reportImplied(rule, isAccepted && isEnough)
+    case .statusHelps: reportImplied(rule, isAccepted && have > 0)
+    default: report(self)
     }
     switch rule {
-    case .requestAtPrimary where holds: follows(.relayRequest, false)
-    case .relayRequest: follows(.requestAtPrimary, false)
+    case .requestAtPrimary where isAccepted: reportImplied(.relayRequest, false)
+    case .relayRequest: reportImplied(.requestAtPrimary, false)
     case .assignNumber:
-      follows(.flowControl, true)
+      reportImplied(.flowControl, true)
       if let n = values[.n], let low = values[.low], let interval = values[.interval],
         n - interval > low
       {
-        follows(.logSlack, true)
+        reportImplied(.logSlack, true)
       }
-    case .flowControl where !holds:
-      follows(.assignNumber, false)
+    case .flowControl where !isAccepted:
+      reportImplied(.assignNumber, false)
       // The request is blocked by the high watermark, not by the primary's limit W on unexecuted
       // proposals.
-      if let n = values[.n], let high = values[.high], n > high { follows(.logSlack, false) }
-    case .higherViewKept: follows(.bufferBound, true)
+      if let n = values[.n], let high = values[.high], n > high { reportImplied(.logSlack, false) }
+    case .higherViewKept: reportImplied(.bufferBound, true)
     case .prepareCounts where !isEnough:
-      follows(.prepared, false)
-      follows(.primaryVotes, false)
-    case .prepared: follows(.primaryVotes, holds)
+      reportImplied(.prepared, false)
+      reportImplied(.primaryVotes, false)
+    case .prepared: reportImplied(.primaryVotes, isAccepted)
     case .commitCounts where !isEnough:
-      follows(.committed, false)
-      follows(.quorum, false)
-    case .committed, .newViewQuorum: follows(.quorum, holds)
+      reportImplied(.committed, false)
+      reportImplied(.quorum, false)
+    case .committed, .newViewQuorum: reportImplied(.quorum, isAccepted)
     case .voteForOtherDigest:
-      if kind == .prepare { follows(.prepareCounts, false) }
-      if kind == .commit { follows(.commitCounts, false) }
-    case .oneVote where kind == .checkpoint: follows(.checkpointCounts, false)
+      if kind == .prepare { reportImplied(.prepareCounts, false) }
+      if kind == .commit { reportImplied(.commitCounts, false) }
+    case .oneVote where kind == .checkpoint: reportImplied(.checkpointCounts, false)
     case .stableCheckpoint:
-      follows(.quorum, holds)
-      follows(.garbageCollection, holds)
-      if holds { follows(.ownCheckpoint, true) }
-    case .ownCheckpoint where !holds:
+      reportImplied(.quorum, isAccepted)
+      reportImplied(.garbageCollection, isAccepted)
+      if isAccepted { reportImplied(.ownCheckpoint, true) }
+    case .ownCheckpoint where !isAccepted:
       // Within the watermarks the replica can still catch up from its log, without a state
       // transfer.
-      if let n = values[.n], let high = values[.high], n <= high { follows(.stateTransfer, false) }
-    case .stateTransfer: follows(.checkpointVouched, true)
-    case .timerStops where holds: follows(.timeout, false)
+      if let n = values[.n], let high = values[.high], n <= high {
+        reportImplied(.stateTransfer, false)
+      }
+    case .stateTransfer: reportImplied(.checkpointVouched, true)
+    case .timerStops where isAccepted: reportImplied(.timeout, false)
     case .resend, .timeout, .rebroadcast, .idleNull:
-      if holds { follows(.timerCurrent, true) }
+      if isAccepted { reportImplied(.timerCurrent, true) }
     case .stableProof where kind == .viewChange, .preparedProofs where kind == .viewChange:
-      follows(.viewChangeCounts, false)
-    case .viewChangeCounts where !isEnough: follows(.newViewQuorum, false)
-    case .join: follows(.joinWeak, holds)
-    case .claimsInWindow where !holds: follows(.viewChangeCounts, false)
+      reportImplied(.viewChangeCounts, false)
+    case .viewChangeCounts where !isEnough: reportImplied(.newViewQuorum, false)
+    case .join: reportImplied(.joinWeak, isAccepted)
+    case .claimsInWindow where !isAccepted: reportImplied(.viewChangeCounts, false)
     // Viewstamped Replication and Multi-Paxos use majorities, since their quorums need to share
     // only one replica.
     case .prepareOkCounts where !isEnough:
-      follows(.committedByMajority, false)
-      follows(.majority, false)
+      reportImplied(.committedByMajority, false)
+      reportImplied(.majority, false)
     case .committedByMajority, .doViewChangeQuorum, .acceptedByMajority, .majorityPromises:
-      follows(.majority, holds && isEnough)
-    case .logInOrder: follows(.viewChangingSilent, true)
+      reportImplied(.majority, isAccepted && isEnough)
+    case .logInOrder: reportImplied(.viewChangingSilent, true)
     case .recoveryQuorum:
-      follows(.recoveryNonce, true)
-      if holds { follows(.recoveringSilent, true) }
+      reportImplied(.recoveryNonce, true)
+      if isAccepted { reportImplied(.recoveringSilent, true) }
     // A sequence number with a prepared certificate needs no null request.
-    case .highestView where holds: follows(.nullRequest, false)
-    case .changeAtCheckpoint where holds:
+    case .highestView where isAccepted: reportImplied(.nullRequest, false)
+    case .changeAtCheckpoint where isAccepted:
       for rule in [Rule.administratorAsks, .changeForEpoch, .oneChange, .leastMembers] {
-        follows(rule, true)
+        reportImplied(rule, true)
       }
     default: break
     }

@@ -1,24 +1,25 @@
 /// The results of the three phases (§4.2) and of checkpoints (§4.3).
 extension RuleResult {
-  static func otherView(_ v: View, own: View) -> Self {
-    .refused(.sameView, Values(.view, v.number, .ownView, own.number))
+  static func otherView(_ v: View, ownView: View) -> Self {
+    .refused(.sameView, Values(.view, v.number, .ownView, ownView.number))
   }
 
-  static func changingView(_ v: View, own: View) -> Self {
-    .refused(.active, Values(.view, v.number, .ownView, own.number))
+  static func changingView(_ v: View, ownView: View) -> Self {
+    .refused(.active, Values(.view, v.number, .ownView, ownView.number))
   }
 
-  static func otherEpoch(_ v: View, own: View, isKnown: Bool = false) -> Self {
+  static func otherEpoch(_ v: View, ownView: View, isRedundant: Bool = false) -> Self {
     RuleResult(
-      .sameEpoch, isKnown ? .nothingNew : .refused, Values(.view, v.number, .ownView, own.number))
+      .sameEpoch, isRedundant ? .nothingNew : .refused,
+      Values(.view, v.number, .ownView, ownView.number))
   }
 
-  static func laterViewBuffered(_ v: View, own: View) -> Self {
-    .kept(.higherViewKept, Values(.view, v.number, .ownView, own.number))
+  static func laterViewBuffered(_ v: View, ownView: View) -> Self {
+    .kept(.higherViewKept, Values(.view, v.number, .ownView, ownView.number))
   }
 
-  static func laterViewDropped(_ v: View, own: View) -> Self {
-    .refused(.higherViewKept, Values(.view, v.number, .ownView, own.number))
+  static func laterViewDropped(_ v: View, ownView: View) -> Self {
+    .refused(.higherViewKept, Values(.view, v.number, .ownView, ownView.number))
   }
 
   static func bufferFull(for i: ReplicaID, have: Int, limit need: Int) -> Self {
@@ -30,10 +31,10 @@ extension RuleResult {
   }
 
   static func outsideWatermarks(
-    _ n: SequenceNumber, low: SequenceNumber, high: SequenceNumber, isKnown: Bool = false
+    _ n: SequenceNumber, low: SequenceNumber, high: SequenceNumber, isRedundant: Bool = false
   ) -> Self {
     RuleResult(
-      .withinWatermarks, isKnown ? .nothingNew : .refused,
+      .withinWatermarks, isRedundant ? .nothingNew : .refused,
       Values(.n, n.number, .low, low.number, .high, high.number))
   }
 
@@ -47,18 +48,20 @@ extension RuleResult {
     .refused(.fromPrimary, Values(.replica, i.index, .need, primary.index, .view, v.number))
   }
 
-  static func wrongDigest(_ offered: Digest, actual held: Digest) -> Self {
-    .refused(.digestMatches, Values(.offered, offered.number, .held, held.number))
+  static func wrongDigest(_ claimedDigest: Digest, actual actualDigest: Digest) -> Self {
+    .refused(
+      .digestMatches,
+      Values(.offered, claimedDigest.integerPrefix, .held, actualDigest.integerPrefix))
   }
 
   static func forgedRequest(_ request: Request) -> Self {
     .refused(.requestsAuthentic, Values(.client, Int(request.client.number)))
   }
 
-  static func secondPrePrepare(_ n: SequenceNumber, held: Digest, offered: Digest) -> Self {
+  static func secondPrePrepare(_ n: SequenceNumber, logged: Digest, received: Digest) -> Self {
     RuleResult(
-      .onePrePrepare, held == offered ? .nothingNew : .refused,
-      Values(.n, n.number, .held, held.number, .offered, offered.number))
+      .onePrePrepare, logged == received ? .nothingNew : .refused,
+      Values(.n, n.number, .held, logged.integerPrefix, .offered, received.integerPrefix))
   }
 
   static func prePrepareAccepted(
@@ -74,12 +77,14 @@ extension RuleResult {
     .refused(.notFromPrimary, Values(.replica, i.index, .view, v.number))
   }
 
-  static func secondVote(from i: ReplicaID, _ n: SequenceNumber, held: Digest, offered: Digest)
+  static func secondVote(from i: ReplicaID, _ n: SequenceNumber, logged: Digest, received: Digest)
     -> Self
   {
     RuleResult(
-      .oneVote, held == offered ? .nothingNew : .refused,
-      Values(.replica, i.index, .n, n.number, .held, held.number, .offered, offered.number))
+      .oneVote, logged == received ? .nothingNew : .refused,
+      Values(
+        .replica, i.index, .n, n.number, .held, logged.integerPrefix, .offered,
+        received.integerPrefix))
   }
 
   static func earlyVoteDropped(_ n: SequenceNumber) -> Self {
@@ -90,11 +95,13 @@ extension RuleResult {
     .kept(.voteBeforeProposal, Values(.n, n.number, .have, have))
   }
 
-  static func otherDigest(_ n: SequenceNumber, held: Digest, offered: Digest) -> Self {
-    .kept(.voteForOtherDigest, Values(.n, n.number, .held, held.number, .offered, offered.number))
+  static func otherDigest(_ n: SequenceNumber, logged: Digest, received: Digest) -> Self {
+    .kept(
+      .voteForOtherDigest,
+      Values(.n, n.number, .held, logged.integerPrefix, .offered, received.integerPrefix))
   }
 
-  static func counted(_ round: Round, _ n: SequenceNumber, have: Int, need: Int) -> Self {
+  static func voteCounted(_ round: Round, _ n: SequenceNumber, have: Int, need: Int) -> Self {
     .accepted(
       round == .prepare ? .prepareCounts : .commitCounts,
       Values(.have, have, .need, need, .n, n.number))
@@ -112,7 +119,7 @@ extension RuleResult {
     .accepted(.committed, Values(.have, have, .need, need, .n, n.number))
   }
 
-  static func waitsForLowerNumber(_ n: SequenceNumber, executed: SequenceNumber) -> Self {
+  static func waitsForLowerSequence(_ n: SequenceNumber, executed: SequenceNumber) -> Self {
     .notYet(.executeInOrder, Values(.n, n.number, .executed, executed.number))
   }
 

@@ -8,16 +8,16 @@ extension RuleResult {
     .accepted(.requestFresh, Values(.timestamp, t.number, .lastTimestamp, last.number))
   }
 
-  static func alreadyWaiting(_ t: Timestamp, held: Timestamp) -> Self {
-    .nothingNew(.requestNewest, Values(.timestamp, t.number, .heldTimestamp, held.number))
+  static func alreadyWaiting(_ t: Timestamp, queued: Timestamp) -> Self {
+    .nothingNew(.requestNewest, Values(.timestamp, t.number, .heldTimestamp, queued.number))
   }
 
-  static func requestDropped(changingTo own: View) -> Self {
-    .refused(.requestDuringViewChange, Values(.ownView, own.number))
+  static func requestDropped(changingTo view: View) -> Self {
+    .refused(.requestDuringViewChange, Values(.ownView, view.number))
   }
 
-  static func requestBuffered(changingTo own: View) -> Self {
-    .kept(.requestDuringViewChange, Values(.ownView, own.number))
+  static func requestBuffered(changingTo view: View) -> Self {
+    .kept(.requestDuringViewChange, Values(.ownView, view.number))
   }
 
   static func relayed(to i: ReplicaID) -> Self {
@@ -40,7 +40,7 @@ extension RuleResult {
     .kept(.changeAtCheckpoint, Values(.n, n.number))
   }
 
-  static func noFreeNumber(
+  static func noFreeSequenceNumber(
     _ n: SequenceNumber, executed: SequenceNumber, window: Int, high: SequenceNumber
   ) -> Self {
     .kept(
@@ -62,25 +62,28 @@ extension RuleResult {
     .refused(.knownSender, Values(.replica, i.index))
   }
 
-  static func notAwaited(_ t: Timestamp, awaited last: Timestamp, isKnown: Bool) -> Self {
+  static func unexpectedReply(
+    _ t: Timestamp, awaited awaitedTimestamp: Timestamp, isRedundant: Bool
+  ) -> Self {
     RuleResult(
-      .replyCurrent, isKnown ? .nothingNew : .refused,
-      Values(.timestamp, t.number, .lastTimestamp, last.number))
+      .replyCurrent, isRedundant ? .nothingNew : .refused,
+      Values(.timestamp, t.number, .lastTimestamp, awaitedTimestamp.number))
   }
 
-  static func secondReply(from i: ReplicaID, isKnown: Bool) -> Self {
-    RuleResult(.oneReply, isKnown ? .nothingNew : .refused, Values(.replica, i.index))
+  static func secondReply(from i: ReplicaID, isRedundant: Bool) -> Self {
+    RuleResult(.oneReply, isRedundant ? .nothingNew : .refused, Values(.replica, i.index))
   }
 
   static func leaderReply(_ t: Timestamp, isFirst: Bool) -> Self {
     RuleResult(.firstReply, isFirst ? .accepted : .nothingNew, Values(.timestamp, t.number))
   }
 
-  static func rebroadcast(_ t: Timestamp, retries have: Int) -> Self {
-    .accepted(.rebroadcast, Values(.timestamp, t.number, .have, have))
+  static func rebroadcast(_ t: Timestamp, retries retryCount: Int) -> Self {
+    .accepted(.rebroadcast, Values(.timestamp, t.number, .have, retryCount))
   }
 
   static func repliesCounted(_ group: Client.ReplyGroup) -> Self {
-    .accepted(group.rule, Values(.have, group.replies.count, .need, group.requirement.now))
+    .accepted(
+      group.rule, Values(.have, group.replies.count, .need, group.requirement.effectiveCount))
   }
 }

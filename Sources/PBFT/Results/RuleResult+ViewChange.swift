@@ -1,21 +1,23 @@
 /// The results of view changes (§4.4) and of their timer (§4.5.2).
 extension RuleResult {
-  static func certificatesSent(_ have: Int, above n: SequenceNumber, for v: View) -> Self {
+  static func certificatesSent(_ count: Int, above n: SequenceNumber, for v: View) -> Self {
     RuleResult(
-      .proofsInViewChange, have > 0 ? .accepted : .notYet,
-      Values(.have, have, .n, n.number, .view, v.number))
+      .proofsInViewChange, count > 0 ? .accepted : .notYet,
+      Values(.have, count, .n, n.number, .view, v.number))
   }
 
-  static func oldViewChange(_ v: View, own: View, isKnown: Bool) -> Self {
+  static func oldViewChange(_ v: View, ownView: View, isRedundant: Bool) -> Self {
     RuleResult(
-      .viewChangeCurrent, isKnown ? .nothingNew : .refused,
-      Values(.view, v.number, .ownView, own.number))
+      .viewChangeCurrent, isRedundant ? .nothingNew : .refused,
+      Values(.view, v.number, .ownView, ownView.number))
   }
 
-  static func secondViewChange(from i: ReplicaID, _ v: View, held: View, isKnown: Bool) -> Self {
+  static func secondViewChange(from i: ReplicaID, _ v: View, loggedView: View, isRedundant: Bool)
+    -> Self
+  {
     RuleResult(
-      .viewChangeOnce, isKnown ? .nothingNew : .refused,
-      Values(.replica, i.index, .view, v.number, .heldView, held.number))
+      .viewChangeOnce, isRedundant ? .nothingNew : .refused,
+      Values(.replica, i.index, .view, v.number, .heldView, loggedView.number))
   }
 
   static func invalidCheckpointProof(_ n: SequenceNumber, have: Int, need: Int) -> Self {
@@ -34,10 +36,10 @@ extension RuleResult {
     .accepted(.viewChangeCounts, Values(.have, have, .need, need, .view, v.number))
   }
 
-  static func joining(_ v: View, own: View, have: Int, need: Int) -> Self {
+  static func joining(_ v: View, ownView: View, have: Int, need: Int) -> Self {
     RuleResult(
       .join, have >= need ? .accepted : .notYet,
-      Values(.have, have, .need, need, .view, v.number, .ownView, own.number))
+      Values(.have, have, .need, need, .view, v.number, .ownView, ownView.number))
   }
 
   // MARK: NEW-VIEW
@@ -50,21 +52,21 @@ extension RuleResult {
     .refused(.newViewFromPrimary, Values(.replica, i.index, .view, v.number))
   }
 
-  static func oldNewView(_ v: View, own: View, isKnown: Bool) -> Self {
+  static func oldNewView(_ v: View, ownView: View, isRedundant: Bool) -> Self {
     RuleResult(
-      .newViewCurrent, isKnown ? .nothingNew : .refused,
-      Values(.view, v.number, .ownView, own.number))
+      .newViewCurrent, isRedundant ? .nothingNew : .refused,
+      Values(.view, v.number, .ownView, ownView.number))
   }
 
   static func invalidViewChanges(for v: View, have: Int, need: Int) -> Self {
     .refused(.newViewQuorum, Values(.have, have, .need, need, .view, v.number))
   }
 
-  static func wrongPrePrepares(_ have: Int, expected selection: Selection) -> Self {
+  static func wrongPrePrepares(_ count: Int, expected selection: Selection) -> Self {
     .refused(
       .newViewComputed,
       Values(
-        .have, have, .need, selection.rows.count, .minS, selection.minS.number, .maxS,
+        .have, count, .need, selection.rows.count, .minS, selection.minS.number, .maxS,
         selection.maxS.number))
   }
 
@@ -118,8 +120,8 @@ extension RuleResult {
       Values(.have, have, .need, need, .view, v.number, .duration, timeout.microseconds))
   }
 
-  static func timedOut(in own: View) -> Self {
-    .accepted(.timeout, Values(.ownView, own.number, .view, own.next.number))
+  static func timedOut(in view: View) -> Self {
+    .accepted(.timeout, Values(.ownView, view.number, .view, view.next.number))
   }
 
   static func backOff(in v: View, to timeout: Duration, isLonger: Bool) -> Self {

@@ -72,22 +72,26 @@ public struct Values: Hashable, Sendable {
 
   public init() {}
 
-  public init(_ one: Quantity, _ a: Int) { self.init(one, a, .none, 0) }
+  public init(_ name1: Quantity, _ value1: Int) { self.init(name1, value1, .none, 0) }
 
-  public init(_ one: Quantity, _ a: Int, _ two: Quantity, _ b: Int) {
-    self.init(one, a, two, b, .none, 0)
-  }
-
-  public init(_ one: Quantity, _ a: Int, _ two: Quantity, _ b: Int, _ three: Quantity, _ c: Int) {
-    self.init(one, a, two, b, three, c, .none, 0)
+  public init(_ name1: Quantity, _ value1: Int, _ name2: Quantity, _ value2: Int) {
+    self.init(name1, value1, name2, value2, .none, 0)
   }
 
   public init(
-    _ one: Quantity, _ a: Int, _ two: Quantity, _ b: Int, _ three: Quantity, _ c: Int,
-    _ four: Quantity, _ d: Int
+    _ name1: Quantity, _ value1: Int, _ name2: Quantity, _ value2: Int, _ name3: Quantity,
+    _ value3: Int
   ) {
-    names = (one, two, three, four)
-    numbers = (a, b, c, d)
+    self.init(name1, value1, name2, value2, name3, value3, .none, 0)
+  }
+
+  public init(
+    _ name1: Quantity, _ value1: Int, _ name2: Quantity, _ value2: Int, _ name3: Quantity,
+    _ value3: Int,
+    _ name4: Quantity, _ value4: Int
+  ) {
+    names = (name1, name2, name3, name4)
+    numbers = (value1, value2, value3, value4)
   }
 
   /// The number with this name, or nil.
@@ -105,8 +109,8 @@ public struct Values: Hashable, Sendable {
       .filter { $0.name != .none }
   }
 
-  public static func == (one: Self, other: Self) -> Bool {
-    one.names == other.names && one.numbers == other.numbers
+  public static func == (lhs: Self, rhs: Self) -> Bool {
+    lhs.names == rhs.names && lhs.numbers == rhs.numbers
   }
 
   public func hash(into hasher: inout Hasher) {
@@ -155,5 +159,5 @@ public struct RuleResult: Hashable, Sendable {
 
 extension Digest {
   /// The first eight bytes as an integer, for use in a rule result.
-  public var number: Int { Int(Int64(bitPattern: first)) }
+  public var integerPrefix: Int { Int(Int64(bitPattern: first)) }
 }

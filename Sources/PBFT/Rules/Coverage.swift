@@ -11,7 +11,9 @@ public struct Coverage: Hashable, Sendable {
   /// Creates empty coverage, counting only the cluster-size check of PBFT `settings`, even if they
   /// are invalid.
   public init(of settings: Settings? = nil) {
-    if let settings, settings.protocol == .pbft { count(settings.size, without: settings.rulesOff) }
+    if let settings, settings.protocol == .pbft {
+      count(settings.clusterSizeResult, without: settings.rulesOff)
+    }
   }
 
   /// The number of times that a rule gave the verdict `accepted`, and the number of all its other
@@ -26,39 +28,41 @@ public struct Coverage: Hashable, Sendable {
   /// Each rule that the message passed before the deciding rule counts as accepted. Disabled rules
   /// are not counted.
   public mutating func count(
-    _ finding: RuleResult, of kind: Message.Kind? = nil, without off: RuleSet = []
+    _ result: RuleResult, of kind: Message.Kind? = nil, without rulesOff: RuleSet = []
   ) {
     if let kind {
-      for rule in finding.passed(Rule.path(for: kind), by: kind) { add(rule, true, off) }
+      for rule in result.passedRules(in: Rule.path(for: kind), for: kind) {
+        add(rule, true, rulesOff)
+      }
     }
     // A buffered message counts as not accepted by the rule that buffered it.
-    finding.conclusions(of: kind) { conclusion in
-      add(conclusion.rule, conclusion.verdict == .accepted, off)
+    result.conclusions(of: kind) { conclusion in
+      add(conclusion.rule, conclusion.verdict == .accepted, rulesOff)
       if conclusion.verdict == .notYet { notYet.insert(conclusion.rule) }
       if conclusion.verdict == .nothingNew { nothingNew.insert(conclusion.rule) }
     }
   }
 
-  private mutating func add(_ rule: Rule, _ isAccepted: Bool, _ off: RuleSet) {
-    guard !off.contains(rule) else { return }
+  private mutating func add(_ rule: Rule, _ isAccepted: Bool, _ rulesOff: RuleSet) {
+    guard !rulesOff.contains(rule) else { return }
     // The counters are 32 bits wide to keep the copy saved with each step small; no run is long
     // enough to overflow them.
     counts[2 * Int(rule.rawValue) + (isAccepted ? 0 : 1)] &+= 1
   }
 
   /// Returns the sum of two sets of coverage counts.
-  public static func merge(_ one: Coverage, _ other: Coverage) -> Coverage {
-    var sum = one
-    for index in sum.counts.indices { sum.counts[index] += other.counts[index] }
-    sum.notYet.formUnion(other.notYet)
-    sum.nothingNew.formUnion(other.nothingNew)
+  public static func merge(_ lhs: Coverage, _ rhs: Coverage) -> Coverage {
+    var sum = lhs
+    for index in sum.counts.indices { sum.counts[index] += rhs.counts[index] }
+    sum.notYet.formUnion(rhs.notYet)
+    sum.nothingNew.formUnion(rhs.nothingNew)
     return sum
   }
 }
 
 extension RuleResult {
   /// Returns the rules in `path` that a message of this kind passed before it received this result.
-  func passed(_ path: [Rule], by kind: Message.Kind) -> ArraySlice<Rule> {
+  func passedRules(in path: [Rule], for kind: Message.Kind) -> ArraySlice<Rule> {
     let end: Int?
     switch rule {
     // A client rejects a message that is not a reply before applying any other rule.
@@ -110,41 +114,42 @@ extension Rule {
     case .data: Paths.data
     case .epoch: Paths.epoch
     case .read: Paths.read
-    case .viewChangeAck: Paths.start + [.viewChangeAck]
-    case .newKey: Paths.start + [.keyCurrent]
-    case .decided: Paths.start + [.decisionVouched]
+    case .viewChangeAck: Paths.senderChecks + [.viewChangeAck]
+    case .newKey: Paths.senderChecks + [.keyCurrent]
+    case .decided: Paths.senderChecks + [.decisionVouched]
     // Each VR or Multi-Paxos message is decided by a single rule.
     default: []
     }
   }
 
   private enum Paths {
-    static let start: [Rule] = [.knownSender, .authentic]
-    static let phases = start + [.higherViewKept, .active, .sameView, .withinWatermarks]
+    static let senderChecks: [Rule] = [.knownSender, .authentic]
+    static let threePhaseChecks =
+      senderChecks + [.higherViewKept, .active, .sameView, .withinWatermarks]
     static let request: [Rule] = [
       .authentic, .requestFresh, .requestNewest, .requestDuringViewChange,
     ]
     static let prePrepare =
-      phases + [.fromPrimary, .digestMatches, .requestsAuthentic, .onePrePrepare]
+      threePhaseChecks + [.fromPrimary, .digestMatches, .requestsAuthentic, .onePrePrepare]
     static let prepare =
-      phases + [
+      threePhaseChecks + [
         .notFromPrimary, .oneVote, .voteBeforeProposal, .voteForOtherDigest, .prepareCounts,
       ]
     static let commit =
-      phases + [.oneVote, .voteBeforeProposal, .voteForOtherDigest, .commitCounts]
-    static let reply = start + [.replyCurrent, .oneReply, .replyQuorum]
+      threePhaseChecks + [.oneVote, .voteBeforeProposal, .voteForOtherDigest, .commitCounts]
+    static let reply = senderChecks + [.replyCurrent, .oneReply, .replyQuorum]
     static let checkpoint =
-      start + [.checkpointInterval, .checkpointNew, .oneVote, .checkpointCounts]
+      senderChecks + [.checkpointInterval, .checkpointNew, .oneVote, .checkpointCounts]
     static let viewChange =
-      start + [
+      senderChecks + [
         .viewChangeCurrent, .viewChangeOnce, .stableProof, .preparedProofs, .viewChangeCounts,
       ]
     static let newView =
-      start + [.newViewFromPrimary, .newViewCurrent, .newViewQuorum, .newViewComputed]
-    static let status = start + [.statusHelps]
-    static let fetch = start + [.dataHeld]
-    static let data = start + [.dataWanted, .dataDigest, .requestsAuthentic]
-    static let epoch = start + [.epochProof]
+      senderChecks + [.newViewFromPrimary, .newViewCurrent, .newViewQuorum, .newViewComputed]
+    static let status = senderChecks + [.statusHelps]
+    static let fetch = senderChecks + [.dataHeld]
+    static let data = senderChecks + [.dataWanted, .dataDigest, .requestsAuthentic]
+    static let epoch = senderChecks + [.epochProof]
     static let read: [Rule] = [
       .authentic, .onlyReads, .noReadsAtChange, .readCommitted, .readAfterRollBack,
     ]

@@ -45,15 +45,15 @@ extension Rule {
   /// definition cites that protocol's paper.
   package func source(in protocol: ReplicationProtocol) -> Citation {
     definition.variant(\.source, in: `protocol`)
-      ?? (`protocol` != .pbft && isOf(.pbft) ? .addition : definition.source)
+      ?? (`protocol` != .pbft && applies(to: .pbft) ? .addition : definition.source)
   }
 
   /// Returns whether the rule is part of the given protocol.
-  public func isOf(_ protocol: ReplicationProtocol) -> Bool {
+  public func applies(to protocol: ReplicationProtocol) -> Bool {
     definition.protocols.contains(`protocol`)
   }
 
-  package var isOfReconfiguration: Bool { definition.source == .reconfiguration }
+  package var isReconfigurationRule: Bool { definition.source == .reconfiguration }
   package var feature: OptionalFeature? { definition.feature }
   package var enablingSettings: String? { feature?.settingsText }
 
@@ -74,20 +74,22 @@ extension Rule {
   }
 
   /// Why the rule is redundant; nil if something breaks without it.
-  public var belt: String? {
+  public var redundancyReason: String? {
     if case .redundant(let reason) = definition.purpose { reason } else { nil }
   }
 
   /// Why the rule cannot be disabled; nil if it can.
-  public var cannotBeOff: String? {
+  public var reasonCannotBeDisabled: String? {
     if case .impossible(let reason) = definition.disabling { reason } else { nil }
   }
 
-  public func cannotBeOff(in protocol: ReplicationProtocol) -> String? {
-    guard isOf(`protocol`) else {
+  public func reasonCannotBeDisabled(in protocol: ReplicationProtocol) -> String? {
+    guard applies(to: `protocol`) else {
       return "\(`protocol`.name) has no such rule (`rules` lists the rules that it has)"
     }
-    guard case .onlyInPBFT = definition.disabling, `protocol` != .pbft else { return cannotBeOff }
+    guard case .onlyInPBFT = definition.disabling, `protocol` != .pbft else {
+      return reasonCannotBeDisabled
+    }
     return "the simulator can disable it only for PBFT"
   }
 
@@ -109,7 +111,7 @@ extension Rule {
         ? "redundant (no known failure without it)" : "protects \(rawValue)"
     }
 
-    /// A full sentence, such as `This rule protects safety.`
+    /// A full sentence that names the property that the rule protects.
     public var sentence: String {
       self == .nothing
         ? "This rule is redundant, and no failure is known without it." : "This rule \(phrase)."

@@ -23,10 +23,10 @@ public struct RuleSet: Hashable, Sendable, ExpressibleByArrayLiteral {
       bits.first | other.bits.first, bits.second | other.bits.second, bits.third | other.bits.third
     )
   }
-  public mutating func insert(_ rule: Rule) { change(rule) { $0 | $1 } }
-  public mutating func remove(_ rule: Rule) { change(rule) { $0 & ~$1 } }
+  public mutating func insert(_ rule: Rule) { updateBit(rule) { $0 | $1 } }
+  public mutating func remove(_ rule: Rule) { updateBit(rule) { $0 & ~$1 } }
 
-  private mutating func change(_ rule: Rule, _ combine: (UInt64, UInt64) -> UInt64) {
+  private mutating func updateBit(_ rule: Rule, _ combine: (UInt64, UInt64) -> UInt64) {
     let bit = UInt64(1) << UInt64(rule.rawValue & 63)
     switch rule.rawValue >> 6 {
     case 0: bits.first = combine(bits.first, bit)
@@ -38,7 +38,7 @@ public struct RuleSet: Hashable, Sendable, ExpressibleByArrayLiteral {
   /// The rules in the set, in declaration order.
   public var rules: [Rule] { Rule.allCases.filter(contains) }
 
-  public static func == (one: Self, other: Self) -> Bool { one.bits == other.bits }
+  public static func == (lhs: Self, rhs: Self) -> Bool { lhs.bits == rhs.bits }
   public func hash(into hasher: inout Hasher) {
     hasher.combine(bits.first)
     hasher.combine(bits.second)

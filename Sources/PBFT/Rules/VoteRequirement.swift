@@ -32,35 +32,35 @@ public struct VoteRequirement: Hashable, Sendable {
 
   public let step: Step
   /// The number of votes needed in this cluster with all rules enabled.
-  public let paper: Int
+  public let standardCount: Int
   /// The number of votes actually needed, which differs from ``standardCount`` only if a rule is
   /// disabled.
-  public let now: Int
+  public let effectiveCount: Int
 
   /// Whether the cluster tolerates only crashes, so that quorums are majorities: *q = n − f*.
   private let isCrashTolerant: Bool
   /// The number of replicas that can cast the vote, set only if n exceeds 3f + 1 and the paper's
   /// formula does not apply.
-  private let senders: Int?
+  private let eligibleVoterCount: Int?
 
   /// Creates the requirement for a step; `now` is the threshold actually in force, and defaults to
   /// the paper's.
   public init(_ step: Step, in cluster: Cluster, now: Int? = nil) {
     self.step = step
-    paper =
+    standardCount =
       switch step {
       case .prepares: cluster.prepares
       case .quorum, .stable, .newView: cluster.quorum
-      case .vouching, .join, .replies: cluster.weak
+      case .vouching, .join, .replies: cluster.weakQuorum
       }
-    self.now = now ?? paper
-    isCrashTolerant = cluster.liarsTolerated < cluster.faultsTolerated
-    senders =
+    self.effectiveCount = now ?? standardCount
+    isCrashTolerant = cluster.byzantineFaultsTolerated < cluster.faultsTolerated
+    eligibleVoterCount =
       switch step {
       case .vouching, .join, .replies: nil
       case .quorum, .stable, .newView, .prepares:
         // The primary sends no PREPARE (§4.2).
-        !isCrashTolerant && cluster.replicaCount > cluster.leastCount
+        !isCrashTolerant && cluster.replicaCount > cluster.minimumReplicaCount
           ? cluster.replicaCount - (step == .prepares ? 1 : 0) : nil
       }
   }
@@ -76,18 +76,20 @@ public struct VoteRequirement: Hashable, Sendable {
   }
 
   /// Whether the threshold is unchanged by disabled rules.
-  public var isOfPaper: Bool { now == paper }
+  public var isStandard: Bool { effectiveCount == standardCount }
 
   /// The threshold as text to follow a count such as `2 of`: `2f + 1 = 3`, or just `4` if n is not
   /// 3f + 1.
   public var threshold: String {
-    let number = senders == nil ? "\(formula) = \(paper)" : "\(paper)"
-    return isOfPaper ? number : "\(now) instead of \(number)"
+    let standardText =
+      eligibleVoterCount == nil ? "\(formula) = \(standardCount)" : "\(standardCount)"
+    return isStandard ? standardText : "\(effectiveCount) instead of \(standardText)"
   }
 
   /// The compact form `2f+1=3`, or nil if the formula does not give the threshold in force.
-  public var short: String? {
-    isOfPaper && senders == nil ? "\(formula.filter { $0 != " " })=\(paper)" : nil
+  public var compactFormula: String? {
+    isStandard && eligibleVoterCount == nil
+      ? "\(formula.filter { $0 != " " })=\(standardCount)" : nil
   }
 }
 
@@ -95,7 +97,7 @@ extension VoteRequirement: CustomStringConvertible {
   /// The requirement as text: normally `2f + 1 = 3`, `4 of 5` if n is not 3f + 1, or `2 instead of
   /// 2f + 1 = 3` if a rule is disabled.
   public var description: String {
-    senders.map { isOfPaper ? "\(paper) of \($0)" : threshold } ?? threshold
+    eligibleVoterCount.map { isStandard ? "\(standardCount) of \($0)" : threshold } ?? threshold
   }
 }
 
@@ -105,7 +107,7 @@ extension Thresholds {
     case .prepares: prepares
     case .quorum: quorum
     case .stable: stable
-    case .vouching: vouching
+    case .vouching: stateTransfer
     case .join: join
     case .newView: newView
     case .replies: replies
@@ -116,7 +118,7 @@ extension Thresholds {
 extension Settings {
   /// Returns the votes that a step needs under the current membership and disabled rules.
   @inline(__always)
-  public func need(_ step: VoteRequirement.Step) -> VoteRequirement {
+  public func voteRequirement(for step: VoteRequirement.Step) -> VoteRequirement {
     VoteRequirement(step, in: members.cluster, now: needs[step])
   }
 }
@@ -124,8 +126,10 @@ extension Settings {
 extension Cluster {
   /// Replaces formulas such as `2f + 1` in a sentence with this cluster's vote counts, if n exceeds
   /// 3f + 1.
-  public func counted(_ sentence: String) -> String {
-    guard replicaCount > leastCount, liarsTolerated == faultsTolerated else { return sentence }
+  public func replacingFormulas(in sentence: String) -> String {
+    guard replicaCount > minimumReplicaCount, byzantineFaultsTolerated == faultsTolerated else {
+      return sentence
+    }
     return sentence.replacing("2f + 1", with: "\(quorum) of \(replicaCount)")
       .replacing("2f - 1", with: "\(quorum - 2)")
       .replacing("2f ", with: "\(prepares) of \(replicaCount - 1) ")

@@ -169,9 +169,9 @@ enum Phrase {
     return [
       "KIND": forms(kinds),
       "KINDS": forms(kinds) { $0 == "reply" ? "replies" : $0 + "s" },
-      "BEHAVIOUR": forms(FaultKind.allCases.map(\.word)),
+      "BEHAVIOUR": forms(FaultKind.allCases.map(\.keyword)),
       // The Byzantine behaviours whose names are unambiguous; `slow` can also mean a link delay.
-      "ATTACK": forms(FaultKind.allCases.filter { $0 != .slow }.map(\.word)),
+      "ATTACK": forms(FaultKind.allCases.filter { $0 != .slow }.map(\.keyword)),
       "PROTOCOL": forms(ReplicationProtocol.allCases.map(\.rawValue)),
       "FRACTION": (1...99).map {
         Form("0." + TimeLiteral.fraction($0, places: 2, atLeast: 1), .lines("\($0)%"))
@@ -180,7 +180,9 @@ enum Phrase {
       "RULE": forms(Rule.allCases.map(\.name)),
       "TIMER": forms(TimerName.allCases.map(\.word)),
       "SETTINGNAME": forms(Setting.allCases.map(\.word)),
-      "EVENT": forms(NavigationTarget.general.map(\.word)) + [Form("view-change|new-view", "view")],
+      "EVENT": forms(NavigationTarget.withoutArguments.map(\.keyword)) + [
+        Form("view-change|new-view", "view")
+      ],
     ]
   }()
 }

@@ -2,9 +2,9 @@ internal import Language
 
 /// Ways to change settings, switch tabs and inspect replicas.
 extension Phrasing {
-  static let settings: [Phrasing] = looks + cluster
+  static let settings: [Phrasing] = appearance + cluster
 
-  private static let looks: [Phrasing] = [
+  private static let appearance: [Phrasing] = [
     Phrasing(
       "theme",
       verbs: "theme colorscheme colourscheme colo colour color colours colors background bg",
@@ -68,17 +68,17 @@ extension Phrasing {
       ]),
   ]
 
-  private static let looking: String = "show view display print info inspect list open see "
+  private static let inspectionVerbs: String = "show view display print info inspect list open see "
 
   static let display: [Phrasing] = [
     Phrasing(
-      "log", verbs: "log logs history zoom", ignoring: looking + "of for at in on",
+      "log", verbs: "log logs history zoom", ignoring: inspectionVerbs + "of for at in on",
       ["REPLICA": "log $1"]),
     Phrasing(
       "show", verbs: "inspect show open view", ["message|msg|# [#] NUMBER": "show message #$1"]),
     Phrasing(
       "state", verbs: "state status inspect info i print p dump examine describe details look-at",
-      ignoring: looking + "of for at on about", ["REPLICA": "state $1"]),
+      ignoring: inspectionVerbs + "of for at on about", ["REPLICA": "state $1"]),
     Phrasing("state", verbs: "show display view", ["NAMED": "state $1", "CLIENT": "why $1"]),
     Phrasing("state", verbs: "show display", ["INDEX": "state R$1"]),
     Phrasing("why", verbs: "inspect info status", ["CLIENT": "why $1"]),
@@ -86,18 +86,19 @@ extension Phrasing {
     Phrasing("focus", verbs: "", ignoring: "go switch to", ["NAMED": "focus $1"]),
     Phrasing(
       "where", verbs: "status info where where-am-i summary stats bt backtrace who-is-primary",
-      ignoring: looking + "cluster", ["[?]": "where"]),
+      ignoring: inspectionVerbs + "cluster", ["[?]": "where"]),
     Phrasing(
       "where", verbs: "show print info who which what current",
       ignoring: "is current ?", ["view|primary|leader|state|time|step": "where"]),
     Phrasing(
-      "invariants", verbs: "invariants invariant safety violations", ignoring: looking + "check",
+      "invariants", verbs: "invariants invariant safety violations",
+      ignoring: inspectionVerbs + "check",
       ["": "invariants"]),
-    Phrasing("faults", verbs: "faults", ignoring: looking, ["": "faults"]),
+    Phrasing("faults", verbs: "faults", ignoring: inspectionVerbs, ["": "faults"]),
     Phrasing(
       "show", leading: "filter hide only show-only",
       ["[REST]": .unclear("the Ladder tab filters messages when you press /", "show ladder")]),
-    Phrasing("legend", verbs: "legend symbols", ignoring: looking, ["": "legend"]),
+    Phrasing("legend", verbs: "legend symbols", ignoring: inspectionVerbs, ["": "legend"]),
     Phrasing("zoom", verbs: "zoom", ["in|out": "zoom"]),
     Phrasing(
       "show", verbs: "show tab page view display switch open goto go list print info inspect ls",

@@ -4,17 +4,18 @@ internal import Language
 extension Phrasing {
   static let links: [Phrasing] = delays + losses + repairs + messages
 
-  private static let wires: String =
+  private static let networkFillerWords: String =
     "link links connection connections channel network net traffic message messages msg msgs "
     + "packet packets on of "
 
   private static let delays: [Phrasing] = [
     Phrasing(
-      "heal", verbs: "undelay remove-delay clear-delay no-delay stop-delaying", ignoring: wires,
+      "heal", verbs: "undelay remove-delay clear-delay no-delay stop-delaying",
+      ignoring: networkFillerWords,
       ["CONNECTION": "heal $1"]),
     Phrasing(
       "delay", verbs: "delay delays slow slow-down lag latency throttle",
-      ignoring: wires + "set add by for with down all",
+      ignoring: networkFillerWords + "set add by for with down all",
       [
         "TRAFFIC DELAY": "delay $1 $2",
         "TIME TRAFFIC": "delay $2 $1",
@@ -23,7 +24,7 @@ extension Phrasing {
         "TRAFFIC DECIMAL": .unclear("the delay needs a unit", "delay $1 $2s;delay $1 $2ms"),
       ]),
     Phrasing(
-      "jitter", verbs: "jitter reorder", ignoring: wires + "set add by for with all",
+      "jitter", verbs: "jitter reorder", ignoring: networkFillerWords + "set add by for with all",
       [
         "TRAFFIC DELAY": "jitter $1 $2",
         "TIME TRAFFIC": "jitter $2 $1",
@@ -35,14 +36,14 @@ extension Phrasing {
   private static let losses: [Phrasing] = [
     Phrasing(
       "lose", verbs: "lose loss lossy drop drops discard flaky",
-      ignoring: wires + "set add with rate at all =",
+      ignoring: networkFillerWords + "set add with rate at all =",
       [
         "TRAFFIC PERCENTAGE": "lose $1 $2", "PERCENTAGE TRAFFIC": "lose $2 $1",
         "PERCENTAGE": "lose *>* $1",
         "ARROW NUMBER": .unclear("a share is a percentage", "lose $1 $2%"),
       ]),
     Phrasing(
-      "drop", verbs: "drop drops discard lose", ignoring: wires,
+      "drop", verbs: "drop drops discard lose", ignoring: networkFillerWords,
       [
         "MANY FLOW": "cut $1 $2",
         "FLOW MANY": "cut $2 $1",
@@ -62,7 +63,7 @@ extension Phrasing {
         "NODE [from] [OTHERS|network|cluster]": "cut $1<>*"
       ]),
     Phrasing(
-      "cut", verbs: "cut disconnect sever unlink block", ignoring: wires + "off all",
+      "cut", verbs: "cut disconnect sever unlink block", ignoring: networkFillerWords + "off all",
       ["[KIND|KINDS] CONNECTION": "cut $1 $2", "KIND|KINDS": "cut $1 *>*"]),
     Phrasing(
       "cut", verbs: "link connection",
@@ -85,7 +86,7 @@ extension Phrasing {
       verbs: """
         heal reconnect connect uncut unblock unpartition unisolate unsplit rejoin merge mend repair
         fix restore relink
-        """, ignoring: wires + "partition partitions split",
+        """, ignoring: networkFillerWords + "partition partitions split",
       ["[EVERYONE]": "heal", "[KIND|KINDS] CONNECTION": "heal $1 $2"]),
     Phrasing(
       "heal", verbs: "reset clear remove end stop undo", ignoring: "all",
@@ -104,7 +105,7 @@ extension Phrasing {
 
   private static let messages: [Phrasing] = [
     Phrasing(
-      "deliver", verbs: "deliver", ignoring: wires,
+      "deliver", verbs: "deliver", ignoring: networkFillerWords,
       [
         "MANY FLOW": "deliver each $1 $2",
         "MANY": "deliver each $1",
@@ -113,15 +114,16 @@ extension Phrasing {
           "`deliver` takes one message, and `run` delivers them all", "run until idle;deliver $next"
         ),
       ]),
-    Phrasing("release", verbs: "release unhold", ignoring: wires, ["MESSAGE": "release $1"]),
     Phrasing(
-      "hold", verbs: "hold hold-back", ignoring: wires,
+      "release", verbs: "release unhold", ignoring: networkFillerWords, ["MESSAGE": "release $1"]),
+    Phrasing(
+      "hold", verbs: "hold hold-back", ignoring: networkFillerWords,
       [
         "MANY FLOW": "hold every $1 $2", "MANY": "hold every $1 *>*", "MESSAGE": "hold $1",
         "[all] FLOW": "hold $1",
       ]),
     Phrasing(
-      "duplicate", verbs: "duplicate dup copy", ignoring: wires,
+      "duplicate", verbs: "duplicate dup copy", ignoring: networkFillerWords,
       [
         "TRAFFIC PERCENTAGE": "duplicate $1 $2", "PERCENTAGE TRAFFIC": "duplicate $2 $1",
         "MESSAGE": "duplicate $1",
@@ -129,7 +131,7 @@ extension Phrasing {
     Phrasing("alter", leading: "tamper modify", ["REST": "alter $1"]),
     Phrasing("forge", leading: "fake spoof", ["REST": "forge $1"]),
     Phrasing(
-      "delay", verbs: "", ignoring: wires,
+      "delay", verbs: "", ignoring: networkFillerWords,
       ["NODE >|<> NODE": .unclear("say what happens to the link", "delay $1>$2 500ms;cut $1<>$2")]),
   ]
 }

@@ -8,7 +8,7 @@ public struct Cluster: Hashable, Sendable {
   /// In a deliberately undersized cluster, this is the f that was requested.
   public let faultsTolerated: Int
   /// The number of Byzantine replicas tolerated: f for PBFT, and 0 for a crash-tolerant protocol.
-  public let liarsTolerated: Int
+  public let byzantineFaultsTolerated: Int
 
   /// The replica counts that a PBFT cluster can have.
   public static let sizes = Array(ReplicationProtocol.pbft.sizes)
@@ -23,7 +23,7 @@ public struct Cluster: Hashable, Sendable {
   public init?(replicaCount: Int, of protocol: ReplicationProtocol) {
     guard `protocol`.sizes.contains(replicaCount) else { return nil }
     if `protocol`.toleratesOnlyCrashes {
-      self.init(checked: replicaCount, faults: (replicaCount - 1) / 2, liars: 0)
+      self.init(validatedCount: replicaCount, faults: (replicaCount - 1) / 2, byzantineFaults: 0)
     } else {
       self.init(memberCount: replicaCount)
     }
@@ -35,40 +35,40 @@ public struct Cluster: Hashable, Sendable {
     precondition(
       (1...16).contains(memberCount), "an epoch has up to 16 members, got \(memberCount)")
     let faults = (memberCount - 1) / 3
-    self.init(checked: memberCount, faults: faults, liars: faults)
+    self.init(validatedCount: memberCount, faults: faults, byzantineFaults: faults)
   }
 
   /// The smallest cluster that tolerates a fault: n = 4, f = 1.
-  public static let four = Cluster(checked: 4, faults: 1, liars: 1)
+  public static let four = Cluster(validatedCount: 4, faults: 1, byzantineFaults: 1)
 
   /// An undersized cluster with n = 3 and f = 1, allowed only if the rule `cluster-size` is
   /// disabled.
-  public static let three = Cluster(checked: 3, faults: 1, liars: 1)
+  public static let three = Cluster(validatedCount: 3, faults: 1, byzantineFaults: 1)
 
-  private init(checked: Int, faults: Int, liars: Int) {
-    replicaCount = checked
+  private init(validatedCount: Int, faults: Int, byzantineFaults: Int) {
+    replicaCount = validatedCount
     faultsTolerated = faults
-    liarsTolerated = liars
+    byzantineFaultsTolerated = byzantineFaults
   }
 
   /// The fewest replicas that tolerate f faults: 3f + 1 (§3), or 2f + 1 for a crash-tolerant
   /// protocol.
-  public var leastCount: Int { 2 * faultsTolerated + liarsTolerated + 1 }
+  public var minimumReplicaCount: Int { 2 * faultsTolerated + byzantineFaultsTolerated + 1 }
 
   /// Whether the cluster is large enough to tolerate f faults: n > 3f in PBFT (§3).
-  public var hasRightSize: Bool { replicaCount >= leastCount }
+  public var hasEnoughReplicas: Bool { replicaCount >= minimumReplicaCount }
 
   /// Whether the cluster has exactly the minimum size, n = 3f + 1 in PBFT.
   ///
   /// The paper's formulas for vote counts hold only at that size.
-  public var isOfPaper: Bool { replicaCount == leastCount }
+  public var hasMinimumSize: Bool { replicaCount == minimumReplicaCount }
 
   /// The number of votes in a certificate: *2f + 1* when n = 3f + 1.
   ///
   /// This is the smallest size at which any two quorums share f + 1 replicas, and so at least one
   /// correct replica (§4). A crash-tolerant protocol needs only one shared replica, which gives *n
   /// − f*.
-  @inlinable public var quorum: Int { (replicaCount + liarsTolerated + 2) / 2 }
+  @inlinable public var quorum: Int { (replicaCount + byzantineFaultsTolerated + 2) / 2 }
 
   /// The number of PREPAREs from different backups needed, with the PRE-PREPARE, to become
   /// *prepared* (§4.2).
@@ -79,19 +79,19 @@ public struct Cluster: Hashable, Sendable {
   /// The size of the smallest set of replicas that intersects every quorum.
   ///
   /// This is *f + 1* when n = 3f + 1, and grows by at most one for each additional replica.
-  @inlinable public var blocking: Int { max(replicaCount - quorum + 1, weak) }
+  @inlinable public var blockingSetSize: Int { max(replicaCount - quorum + 1, weakQuorum) }
 
   /// Returns how many faulty replicas are tolerated in total, given how many are Byzantine.
   ///
   /// The result is *f* if too many are Byzantine, and otherwise as many replicas as a quorum can do
   /// without.
-  public func tolerated(liars: Int) -> Int {
-    liars > liarsTolerated ? faultsTolerated : blocking - 1
+  public func toleratedFaults(byzantineCount: Int) -> Int {
+    byzantineCount > byzantineFaultsTolerated ? faultsTolerated : blockingSetSize - 1
   }
 
   /// The fewest votes that must include a correct replica's: *f + 1*, or 1 for a crash-tolerant
   /// protocol.
-  @inlinable public var weak: Int { liarsTolerated + 1 }
+  @inlinable public var weakQuorum: Int { byzantineFaultsTolerated + 1 }
 
   /// The replicas in order.
   public var replicas: [ReplicaID] { (0..<replicaCount).map { ReplicaID($0) } }

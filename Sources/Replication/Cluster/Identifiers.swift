@@ -13,7 +13,7 @@ public struct ReplicaID: Hashable, Comparable, Sendable, CustomStringConvertible
 
   public var description: String { "R\(number)" }
 
-  @inlinable public static func < (one: Self, other: Self) -> Bool { one.number < other.number }
+  @inlinable public static func < (lhs: Self, rhs: Self) -> Bool { lhs.number < rhs.number }
 }
 
 /// One of the clients *c*, written by name: `alice`, `bob`, ….
@@ -46,9 +46,9 @@ public struct ClientID: Hashable, Comparable, Sendable, CustomStringConvertible 
     return index < Self.names.count ? Self.names[index] : "c\(number)"
   }
 
-  @inlinable public static func == (one: Self, other: Self) -> Bool { one.index == other.index }
+  @inlinable public static func == (lhs: Self, rhs: Self) -> Bool { lhs.index == rhs.index }
   public func hash(into hasher: inout Hasher) { hasher.combine(index) }
-  @inlinable public static func < (one: Self, other: Self) -> Bool { one.index < other.index }
+  @inlinable public static func < (lhs: Self, rhs: Self) -> Bool { lhs.index < rhs.index }
 }
 
 /// An owner of a key, who can sign: a replica or a client.
@@ -65,7 +65,7 @@ public enum Principal: Hashable, Comparable, Sendable, CustomStringConvertible {
 
   /// The principal encoded as one integer, as in signed content: replicas from 0, clients from
   /// 0x100.
-  package var word: Int {
+  package var encodedID: Int {
     switch self {
     case .replica(let replica): replica.index
     case .client(let client): 0x100 + Int(client.number)
@@ -73,8 +73,8 @@ public enum Principal: Hashable, Comparable, Sendable, CustomStringConvertible {
   }
 
   /// Decodes a principal from its `encodedID`.
-  package init(word: Int) {
-    self = word < 0x100 ? .replica(ReplicaID(word)) : .client(ClientID(word - 0x100))
+  package init(encodedID: Int) {
+    self = encodedID < 0x100 ? .replica(ReplicaID(encodedID)) : .client(ClientID(encodedID - 0x100))
   }
 }
 
@@ -90,23 +90,23 @@ public struct View: Hashable, Comparable, Sendable, CustomStringConvertible {
   @inlinable public init(_ number: Int) { self.number = number }
 
   /// Creates a view from its zero-based number within an epoch.
-  public init(_ place: Int, in epoch: Int) { number = epoch << 40 | place }
+  public init(_ numberInEpoch: Int, in epoch: Int) { number = epoch << 40 | numberInEpoch }
 
   /// The membership epoch that the view belongs to, 0 until the first reconfiguration.
   public var epoch: Int { number < 0 ? 0 : number >> 40 }
 
-  @inlinable public var place: Int { number < 0 ? number : number & (1 << 40 - 1) }
+  @inlinable public var numberInEpoch: Int { number < 0 ? number : number & (1 << 40 - 1) }
 
   /// The next view, saturating at the maximum so that a view number in a message cannot cause an
   /// overflow trap.
-  public var next: View { View(place < 1 << 40 - 1 ? number + 1 : number) }
+  public var next: View { View(numberInEpoch < 1 << 40 - 1 ? number + 1 : number) }
 
   /// The view number as text: `3`, or `1.3` for view 3 of epoch 1.
-  public var name: String { epoch == 0 ? "\(number)" : "\(epoch).\(place)" }
+  public var name: String { epoch == 0 ? "\(number)" : "\(epoch).\(numberInEpoch)" }
 
   public var description: String { "v\(name)" }
 
-  @inlinable public static func < (one: Self, other: Self) -> Bool { one.number < other.number }
+  @inlinable public static func < (lhs: Self, rhs: Self) -> Bool { lhs.number < rhs.number }
 }
 
 /// A sequence number *n*: the position of a batch of requests in the total order, starting at 1.
@@ -125,12 +125,12 @@ public struct SequenceNumber: Hashable, Comparable, Sendable, CustomStringConver
   /// The sequence number as shown on screen: `seq 5`.
   package var label: String { "seq \(number)" }
 
-  @inlinable public static func < (one: Self, other: Self) -> Bool { one.number < other.number }
+  @inlinable public static func < (lhs: Self, rhs: Self) -> Bool { lhs.number < rhs.number }
 
   /// Adds `distance` to a sequence number, saturating at `Int.max`.
   @inlinable public static func + (n: Self, distance: Int) -> Self {
-    let (sum, isBeyond) = n.number.addingReportingOverflow(distance)
-    return Self(isBeyond ? .max : sum)
+    let (sum, didOverflow) = n.number.addingReportingOverflow(distance)
+    return Self(didOverflow ? .max : sum)
   }
 }
 
@@ -146,5 +146,5 @@ public struct Timestamp: Hashable, Comparable, Sendable, CustomStringConvertible
   public var next: Timestamp { Timestamp(number < .max ? number + 1 : number) }
   public var description: String { "t\(number)" }
 
-  @inlinable public static func < (one: Self, other: Self) -> Bool { one.number < other.number }
+  @inlinable public static func < (lhs: Self, rhs: Self) -> Bool { lhs.number < rhs.number }
 }

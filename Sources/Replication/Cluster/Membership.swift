@@ -41,7 +41,7 @@ public struct Membership: Hashable, Sendable {
   @usableFromInline let order: UInt64
 
   /// Creates the initial membership, which contains all replicas of the cluster.
-  package init(_ cluster: Cluster, leading primaries: PrimaryRotation) {
+  package init(_ cluster: Cluster, rotation primaries: PrimaryRotation) {
     (epoch, since) = (0, .zero)
     self.cluster = cluster
     members = ReplicaSet(cluster.replicas)
@@ -68,10 +68,12 @@ public struct Membership: Hashable, Sendable {
   /// Returns the primary of a view (§4), which is defined for any view number that a message may
   /// claim.
   @inlinable public func primary(of view: View) -> ReplicaID {
-    var place: UInt64 = UInt64(truncatingIfNeeded: view.place)
+    var position: UInt64 = UInt64(truncatingIfNeeded: view.numberInEpoch)
     // This function runs for every vote, so skip the slow division when possible.
-    if place >= cluster.replicaCount { place %= UInt64(truncatingIfNeeded: cluster.replicaCount) }
-    return ReplicaID(Int((order &>> (4 &* place)) & 15))
+    if position >= cluster.replicaCount {
+      position %= UInt64(truncatingIfNeeded: cluster.replicaCount)
+    }
+    return ReplicaID(Int((order &>> (4 &* position)) & 15))
   }
 
   /// The members in ascending order of ID.
@@ -92,13 +94,13 @@ public struct Membership: Hashable, Sendable {
   }
 
   /// Returns whether every quorum contains at least one replica of `set`.
-  @inlinable public func meetsEveryQuorum(_ those: ReplicaSet) -> Bool {
-    count(of: those) >= cluster.blocking
+  @inlinable public func meetsEveryQuorum(_ set: ReplicaSet) -> Bool {
+    count(of: set) >= cluster.blockingSetSize
   }
 
   /// Returns whether `senders` contains enough members that at least one must be correct (§4).
-  @inlinable public func hasCorrect(_ senders: ReplicaSet) -> Bool {
-    count(of: senders) >= cluster.weak
+  @inlinable public func includesCorrectReplica(_ senders: ReplicaSet) -> Bool {
+    count(of: senders) >= cluster.weakQuorum
   }
 }
 

@@ -25,7 +25,7 @@ extension Membership {
   /// joining replicas come last.
   ///
   /// The current membership still orders the sequence numbers up to `since`.
-  package func after(_ change: MembershipChange, since: SequenceNumber) -> Membership {
+  package func applying(_ change: MembershipChange, since: SequenceNumber) -> Membership {
     Membership(
       epoch: epoch + 1, since: since,
       leading: leaders.filter { !change.leaving.contains($0) } + change.joining)

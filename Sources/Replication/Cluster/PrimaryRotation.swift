@@ -17,7 +17,9 @@ public enum PrimaryRotation: Hashable, Sendable {
       }
     }
     var packed = UInt64(0)
-    for (place, replica) in order.enumerated() { packed |= UInt64(replica) << UInt64(4 * place) }
+    for (position, replica) in order.enumerated() {
+      packed |= UInt64(replica) << UInt64(4 * position)
+    }
     return packed
   }
 }

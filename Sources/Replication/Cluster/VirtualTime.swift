@@ -10,12 +10,12 @@ public struct Instant: Hashable, Comparable, Sendable {
   public var rounded: String {
     let hundredths = (microseconds + 5_000) / 10_000
     if hundredths >= 100_000 { return "\(hundredths / 100)" }
-    let rest = hundredths % 100
-    return "\(hundredths / 100).\(rest < 10 ? "0" : "")\(rest)"
+    let fraction = hundredths % 100
+    return "\(hundredths / 100).\(fraction < 10 ? "0" : "")\(fraction)"
   }
 
-  @inlinable public static func < (one: Self, other: Self) -> Bool {
-    one.microseconds < other.microseconds
+  @inlinable public static func < (lhs: Self, rhs: Self) -> Bool {
+    lhs.microseconds < rhs.microseconds
   }
   @inlinable public static func + (instant: Self, duration: Duration) -> Self {
     Instant(microseconds: instant.microseconds + duration.microseconds)
@@ -45,7 +45,7 @@ public struct Duration: Hashable, Comparable, Sendable {
     Duration(microseconds: microseconds << max(0, min(times, 20)))
   }
 
-  @inlinable public static func < (one: Self, other: Self) -> Bool {
-    one.microseconds < other.microseconds
+  @inlinable public static func < (lhs: Self, rhs: Self) -> Bool {
+    lhs.microseconds < rhs.microseconds
   }
 }

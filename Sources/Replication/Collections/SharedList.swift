@@ -30,7 +30,7 @@
   /// Takes time in proportion to the number of elements after `index`.
   @inlinable package mutating func insert(_ element: Element, at index: Int) {
     append(element)
-    for place in (index..<length - 1).reversed() { swapAt(place, place + 1) }
+    for position in (index..<length - 1).reversed() { swapAt(position, position + 1) }
   }
 
   /// Keeps the first `count` elements.

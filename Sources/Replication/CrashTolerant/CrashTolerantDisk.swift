@@ -33,7 +33,7 @@ public enum CrashTolerantRecord: Hashable, Sendable {
   }
 
   /// A one-word name for the kind of record.
-  public var word: String {
+  public var kindName: String {
     switch self {
     case .entry: "entry"
     case .end: "end"
@@ -83,11 +83,11 @@ public struct CrashTolerantDisk: Hashable, Sendable {
   ///
   /// Each takes eight bytes. VR Revisited §4.3 keeps the count, and the 1988 VR paper keeps the
   /// view.
-  public func lost(keepingView: Bool) -> CrashTolerantDisk {
-    var rest = CrashTolerantDisk()
-    rest.isEmpty = true
-    rest.nonce = nonce
-    if keepingView { rest.view = view }
-    return rest
+  public func afterDataLoss(keepingView: Bool) -> CrashTolerantDisk {
+    var wipedDisk = CrashTolerantDisk()
+    wipedDisk.isEmpty = true
+    wipedDisk.nonce = nonce
+    if keepingView { wipedDisk.view = view }
+    return wipedDisk
   }
 }

@@ -17,7 +17,7 @@ public struct CrashTolerantMessage: Hashable, Sendable {
     self.content = content
     self.view = view
     self.replica = replica
-    signature = signer.mark
+    signature = signer.placeholderSignature
   }
 
   public enum Content: Hashable, Sendable {

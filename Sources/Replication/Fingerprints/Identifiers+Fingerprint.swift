@@ -7,7 +7,7 @@ extension ClientID: Fingerprintable {
 }
 
 extension Principal: Fingerprintable {
-  public func combine(into fingerprint: inout Fingerprint) { fingerprint.combine(word) }
+  public func combine(into fingerprint: inout Fingerprint) { fingerprint.combine(encodedID) }
 }
 
 extension View: Fingerprintable {

@@ -18,7 +18,7 @@ extension KeyValueStore.Entry: Fingerprintable {
 extension ReplyTable.Entry: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(timestamp, result)
-    for answer in others { fingerprint.combine(answer.timestamp, answer.result) }
+    for answer in otherReplies { fingerprint.combine(answer.timestamp, answer.result) }
   }
 }
 

@@ -10,13 +10,13 @@ extension ReplyTable {
 extension ReplyTable.Entry {
   /// Returns whether the request with this timestamp has been executed or permanently skipped.
   public func hasExecuted(_ timestamp: Timestamp) -> Bool {
-    timestamp <= self.timestamp || others.contains { $0.timestamp == timestamp }
+    timestamp <= self.timestamp || otherReplies.contains { $0.timestamp == timestamp }
   }
 
   /// The stored reply to a request, if it is still kept.
   public func result(of timestamp: Timestamp) -> String? {
     timestamp == self.timestamp
-      ? result : others.first { $0.timestamp == timestamp }?.result
+      ? result : otherReplies.first { $0.timestamp == timestamp }?.result
   }
 
   /// Returns the entry updated for one more executed request, keeping the replies to the last
@@ -26,7 +26,7 @@ extension ReplyTable.Entry {
   package func adding(
     _ timestamp: Timestamp, _ result: String, keeping count: Int, inOrder: Bool
   ) -> Self {
-    var answers = others + [.init(timestamp: timestamp, result: result)]
+    var answers = otherReplies + [.init(timestamp: timestamp, result: result)]
     if self.timestamp.number > 0 {
       answers.append(.init(timestamp: self.timestamp, result: self.result))
     }
@@ -34,7 +34,7 @@ extension ReplyTable.Entry {
     while answers.contains(where: { $0.timestamp == last.next }) { last = last.next }
     var entry = Self(
       timestamp: last, result: answers.first { $0.timestamp == last }?.result ?? "")
-    entry.others = answers.filter {
+    entry.otherReplies = answers.filter {
       $0.timestamp != last && $0.timestamp.number > last.number - count
     }.sorted { $0.timestamp < $1.timestamp }
     return entry

@@ -1,4 +1,4 @@
 extension Request {
-  @available(*, deprecated, renamed: "isOfAuthor")
-  public var isAuthentic: Bool { isOfAuthor }
+  @available(*, deprecated, renamed: "isFromClaimedSender")
+  public var isAuthentic: Bool { isFromClaimedSender }
 }

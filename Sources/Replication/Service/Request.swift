@@ -52,20 +52,20 @@ public struct Request: Hashable, Sendable, CustomStringConvertible {
   }
 
   /// Whether the request was signed by the client that it names.
-  public var isOfAuthor: Bool { signature.signedBy == .client(client) }
+  public var isFromClaimedSender: Bool { signature.signedBy == .client(client) }
 
   /// Returns whether `receiver` can verify that the request comes from the client that it names
   /// (§4.1).
   public func isAuthentic(for receiver: ReplicaID) -> Bool {
-    isOfAuthor && signature.canTell(receiver)
+    isFromClaimedSender && signature.isVerifiable(by: receiver)
   }
 
   public var description: String { "\(client)/\(timestamp.number)" }
 
   // Equal digests imply equal content, so the slower comparison of operations is unnecessary.
-  public static func == (one: Self, other: Self) -> Bool {
-    one.content === other.content
-      || one.digest == other.digest && one.signature == other.signature
+  public static func == (lhs: Self, rhs: Self) -> Bool {
+    lhs.content === rhs.content
+      || lhs.digest == rhs.digest && lhs.signature == rhs.signature
   }
   public func hash(into hasher: inout Hasher) { hasher.combine(digest.first) }
 }
@@ -105,8 +105,8 @@ public struct Batch: Hashable, Sendable {
 
   public var isNull: Bool { requests.isEmpty }
 
-  public static func == (one: Self, other: Self) -> Bool {
-    one.digest == other.digest && one.requests == other.requests
+  public static func == (lhs: Self, rhs: Self) -> Bool {
+    lhs.digest == rhs.digest && lhs.requests == rhs.requests
   }
   public func hash(into hasher: inout Hasher) { hasher.combine(digest.first) }
 }

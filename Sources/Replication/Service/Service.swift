@@ -40,7 +40,7 @@ public enum Operation: Hashable, Sendable, CustomStringConvertible {
   }
 
   /// The longest key or value, in UTF-8 bytes.
-  public static let longestText = 64
+  public static let maxTextLength = 64
 }
 
 /// The replicated service: a small, deterministic key-value store.
@@ -55,7 +55,7 @@ public struct KeyValueStore: Hashable, Sendable {
   public private(set) var entries: [Entry] = []
 
   /// The longest value a key may grow to, in UTF-8 bytes; `append` keeps the end of it.
-  public static let longestValue = 256
+  public static let maxValueLength = 256
 
   /// The result of reading a key that does not exist.
   public static let missing = "nil"
@@ -63,13 +63,13 @@ public struct KeyValueStore: Hashable, Sendable {
   public init() {}
 
   public subscript(key: String) -> String? {
-    let place = place(of: key)
-    return place.found ? entries[place.index].value : nil
+    let position = position(of: key)
+    return position.found ? entries[position.index].value : nil
   }
 
   /// Executes an operation and returns its result.
   public mutating func execute(_ operation: Operation) -> String {
-    let (index, found) = place(of: operation.key)
+    let (index, found) = position(of: operation.key)
     let old = found ? entries[index].value : Self.missing
     switch operation {
     case .get, .members: return old
@@ -102,12 +102,12 @@ public struct KeyValueStore: Hashable, Sendable {
   /// Keeps the last characters of a text that has grown too long.
   private static func clipped(_ text: String) -> String {
     var text = text
-    while text.utf8.count > longestValue { text.removeFirst() }
+    while text.utf8.count > maxValueLength { text.removeFirst() }
     return text
   }
 
   /// Returns the index of a key, or its insertion point, by binary search.
-  private func place(of key: String) -> (index: Int, found: Bool) {
+  private func position(of key: String) -> (index: Int, found: Bool) {
     let index: Int = entries.partitionPoint { $0.key >= key }
     return (index, index < entries.count && entries[index].key == key)
   }
@@ -125,7 +125,7 @@ public struct ReplyTable: Hashable, Sendable {
     public let result: String
     /// Replies to other executed requests, which a client with several requests outstanding may
     /// still retransmit.
-    public internal(set) var others: [Answer] = []
+    public internal(set) var otherReplies: [Answer] = []
 
     public init(timestamp: Timestamp, result: String) {
       (self.timestamp, self.result) = (timestamp, result)
@@ -158,7 +158,7 @@ public struct ReplyTable: Hashable, Sendable {
     guard let last = lastTimestamp(of: request.client) else { return false }
     if request.timestamp <= last { return true }
     let index: Int = request.client.index
-    return entries[index]?.others.isEmpty == false
+    return entries[index]?.otherReplies.isEmpty == false
       && entries[index]?.hasExecuted(request.timestamp) == true
   }
 
@@ -216,8 +216,8 @@ public struct Snapshot: Hashable, Sendable {
       encoder.append(entry.timestamp.number)
       encoder.append(entry.result)
       // The count is negated so that it cannot be mistaken for the next client's index.
-      if !entry.others.isEmpty { encoder.append(-entry.others.count) }
-      for answer in entry.others {
+      if !entry.otherReplies.isEmpty { encoder.append(-entry.otherReplies.count) }
+      for answer in entry.otherReplies {
         encoder.append(answer.timestamp.number)
         encoder.append(answer.result)
       }

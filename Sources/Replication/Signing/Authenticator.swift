@@ -61,7 +61,7 @@ public struct Authenticator: Hashable, Sendable {
     keyNumber(for: receiver).map { Self.none.using(key: $0, for: receiver) } ?? self
   }
 
-  @inlinable public static func == (one: Self, other: Self) -> Bool { one.bits == other.bits }
+  @inlinable public static func == (lhs: Self, rhs: Self) -> Bool { lhs.bits == rhs.bits }
 
   public func hash(into hasher: inout Hasher) { hasher.combine(bits) }
 }

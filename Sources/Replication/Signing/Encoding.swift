@@ -30,7 +30,7 @@ public struct Encoder {
     withUnsafeBytes(of: words) { bytes.append(contentsOf: $0) }
   }
 
-  public mutating func append(_ principal: Principal?) { append(principal?.word ?? -1) }
+  public mutating func append(_ principal: Principal?) { append(principal?.encodedID ?? -1) }
 }
 
 /// A SHA-256 digest *d* over canonical bytes.
@@ -67,8 +67,8 @@ public struct Digest: Hashable, Comparable, Sendable, CustomStringConvertible {
     return String(decoding: text, as: UTF8.self)
   }
 
-  public static func < (one: Self, other: Self) -> Bool {
-    (one.first, one.second, one.third, one.fourth)
-      < (other.first, other.second, other.third, other.fourth)
+  public static func < (lhs: Self, rhs: Self) -> Bool {
+    (lhs.first, lhs.second, lhs.third, lhs.fourth)
+      < (rhs.first, rhs.second, rhs.third, rhs.fourth)
   }
 }

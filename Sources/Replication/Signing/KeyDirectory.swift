@@ -35,19 +35,19 @@ package struct KeyDirectory: Sendable {
 
   /// Recomputes and verifies each MAC of a message, for display.
   package func repeatMACChecks(
-    of signature: Signature, over content: Encoder, claiming claimed: KeyName, client: ClientID?
+    of signature: Signature, over content: Encoder, claiming claimedKey: KeyName, client: ClientID?
   ) -> [MACCheck] {
-    let used: KeyName? =
-      signature.signedBy.map { KeyName($0, epoch: claimed.epoch) } ?? signature.keyOfWrongEpoch
+    let signingKey: KeyName? =
+      signature.signedBy.map { KeyName($0, epoch: claimedKey.epoch) } ?? signature.keyOfWrongEpoch
     let master: [UInt8] = masterKey
     return signature.authenticator.checks(
-      over: content, by: used ?? claimed, claiming: claimed, client: client,
+      over: content, by: signingKey ?? claimedKey, claiming: claimedKey, client: client,
       masters: (master, master)
     ) { receiver in
       guard case .replica(let replica) = receiver, signature.signedBy != nil else {
-        return used == nil
+        return signingKey == nil
       }
-      return !signature.canTell(replica)
+      return !signature.isVerifiable(by: replica)
     }
   }
 
@@ -56,11 +56,12 @@ package struct KeyDirectory: Sendable {
   /// Messages do not store signature bytes, but Ed25519 is deterministic, so the same key
   /// reproduces them.
   package func repeatCheck(
-    of signature: Signature, over content: Encoder, claiming claimed: KeyName
+    of signature: Signature, over content: Encoder, claiming claimedKey: KeyName
   ) -> SignatureCheck {
-    let used: KeyName? =
-      signature.signedBy.map { KeyName($0, epoch: claimed.epoch) } ?? signature.keyOfWrongEpoch
-    return SignatureCheck(signing: content, with: used.map(pair), against: pair(claimed).publicKey)
+    let signingKey: KeyName? =
+      signature.signedBy.map { KeyName($0, epoch: claimedKey.epoch) } ?? signature.keyOfWrongEpoch
+    return SignatureCheck(
+      signing: content, with: signingKey.map(pair), against: pair(claimedKey).publicKey)
   }
 }
 

@@ -7,7 +7,7 @@ struct SessionKeyName: Hashable, Sendable {
 
   /// The sender, receiver, key number and epoch packed into one unique integer.
   fileprivate var identifier: UInt64 {
-    UInt64(sender.owner.word) | UInt64(receiver.word) << 12 | UInt64(number) << 24
+    UInt64(sender.owner.encodedID) | UInt64(receiver.encodedID) << 12 | UInt64(number) << 24
       | UInt64(truncatingIfNeeded: sender.epoch.map { $0 + 1 } ?? 0) << 28
   }
 }
@@ -42,13 +42,13 @@ package struct MACCheck: Hashable, Sendable {
   ///
   /// If `isCorrupted` is set, the MAC's bits are inverted before verification.
   init(
-    over content: Encoder, with key: SessionKey, isSpoilt: Bool, expecting name: SessionKeyName,
+    over content: Encoder, with key: SessionKey, isCorrupted: Bool, expecting name: SessionKeyName,
     _ expected: SessionKey
   ) {
-    let correct: [UInt8] = key.mac(over: content.bytes)
+    let validTag: [UInt8] = key.mac(over: content.bytes)
     receiver = name.receiver
     keyNumber = name.number
-    tag = isSpoilt ? correct.map { ~$0 } : correct
+    tag = isCorrupted ? validTag.map { ~$0 } : validTag
     isValid = expected.verifies(tag, over: content.bytes)
   }
 }
@@ -65,17 +65,19 @@ extension Authenticator {
   ///   - isCorrupted: Whether the entry for a receiver is corrupted.
   /// - Returns: One check for each entry.
   func checks(
-    over content: Encoder, by used: KeyName, claiming claimed: KeyName, client: ClientID?,
-    masters: (sender: [UInt8], receiver: [UInt8]), isSpoilt: (Principal) -> Bool
+    over content: Encoder, by actualSender: KeyName, claiming claimedSender: KeyName,
+    client: ClientID?,
+    masters: (sender: [UInt8], receiver: [UInt8]), isCorrupted: (Principal) -> Bool
   ) -> [MACCheck] {
     func check(_ receiver: Principal, _ number: Int) -> MACCheck {
-      let name: SessionKeyName = SessionKeyName(sender: used, receiver: receiver, number: number)
+      let name: SessionKeyName = SessionKeyName(
+        sender: actualSender, receiver: receiver, number: number)
       let expected: SessionKeyName = SessionKeyName(
-        sender: claimed, receiver: receiver, number: number)
+        sender: claimedSender, receiver: receiver, number: number)
       let key: SessionKey = SessionKey(name, from: masters.sender)
       let isShared: Bool = name == expected && masters.sender == masters.receiver
       return MACCheck(
-        over: content, with: key, isSpoilt: isSpoilt(receiver), expecting: expected,
+        over: content, with: key, isCorrupted: isCorrupted(receiver), expecting: expected,
         isShared ? key : SessionKey(expected, from: masters.receiver))
     }
     if self == .forClient { return client.map { [check(.client($0), 0)] } ?? [] }

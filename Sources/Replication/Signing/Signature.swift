@@ -19,7 +19,7 @@ public struct Signature: Hashable, Sendable {
   ///
   /// Bit 15 marks a signature that is invalid for all receivers. The value is then −1 for corrupted
   /// bytes; otherwise the key is from the wrong epoch, which is stored in the high bits.
-  @usableFromInline package let word: Int32
+  @usableFromInline package let packedBits: Int32
   /// The MACs that replace a digital signature, or empty if the message is signed.
   ///
   /// Equality ignores the MACs, because a message resent under a new key is still the same message.
@@ -27,8 +27,8 @@ public struct Signature: Hashable, Sendable {
   @usableFromInline var entries: Authenticator
 
   /// Restores a signature from its packed bits, without an authenticator.
-  @inlinable package init(word: Int32) {
-    self.word = word
+  @inlinable package init(packedBits: Int32) {
+    self.packedBits = packedBits
     entries = .none
   }
 
@@ -36,46 +36,54 @@ public struct Signature: Hashable, Sendable {
   ///
   /// A digital signature is valid for all receivers, but a vector of MACs need not be:
   /// `rejectingReplicas` are the replicas whose MAC is wrong.
-  package init(signedBy owner: Principal?, exceptFor deaf: ReplicaSet = ReplicaSet(mask: 0)) {
-    word = owner.map { Int32($0.word) | Int32(bitPattern: UInt32(deaf.mask) << 16) } ?? -1
+  package init(
+    signedBy owner: Principal?, exceptFor rejectingReplicas: ReplicaSet = ReplicaSet(mask: 0)
+  ) {
+    packedBits =
+      owner.map { Int32($0.encodedID) | Int32(bitPattern: UInt32(rejectingReplicas.mask) << 16) }
+      ?? -1
     entries = .none
   }
 
   /// Creates an invalid signature, made with the owner's key for `epoch` on a message of an earlier
   /// epoch.
   init(signedBy owner: Principal, inWrongEpoch epoch: Int) {
-    word = Int32(owner.word) | 0x8000 | Int32(truncatingIfNeeded: epoch) << 16
+    packedBits = Int32(owner.encodedID) | 0x8000 | Int32(truncatingIfNeeded: epoch) << 16
     entries = .none
   }
 
   /// The signing key if it belongs to a later epoch than the message, otherwise nil.
   package var keyOfWrongEpoch: KeyName? {
-    word == -1 || word == verdict
-      ? nil : KeyName(Principal(word: Int(word & 0x7FFF)), epoch: Int(word >> 16))
+    packedBits == -1 || packedBits == verdict
+      ? nil : KeyName(Principal(encodedID: Int(packedBits & 0x7FFF)), epoch: Int(packedBits >> 16))
   }
 
   /// The packed bits with every invalid signature mapped to −1, since a receiver cannot distinguish
   /// invalid signatures.
-  @inlinable var verdict: Int32 { word & 0x8000 == 0 ? word : -1 }
+  @inlinable var verdict: Int32 { packedBits & 0x8000 == 0 ? packedBits : -1 }
 
-  @inlinable public static func == (one: Self, other: Self) -> Bool { one.verdict == other.verdict }
+  @inlinable public static func == (lhs: Self, rhs: Self) -> Bool { lhs.verdict == rhs.verdict }
 
   public func hash(into hasher: inout Hasher) { hasher.combine(verdict) }
 
   /// The owner of the key, or nil when no key verifies these bytes.
-  public var signedBy: Principal? { verdict == -1 ? nil : Principal(word: Int(word & 0xFFFF)) }
+  public var signedBy: Principal? {
+    verdict == -1 ? nil : Principal(encodedID: Int(packedBits & 0xFFFF))
+  }
 
   /// Returns whether `replica` made the signature and it is valid for every receiver.
-  @inlinable public func isSignedBy(_ replica: ReplicaID) -> Bool { word == Int32(replica.number) }
+  @inlinable public func isSignedBy(_ replica: ReplicaID) -> Bool {
+    packedBits == Int32(replica.number)
+  }
 
   /// Returns whether `replica` made the signature and `receiver` can verify it.
   @inlinable public func isSignedBy(_ replica: ReplicaID, for receiver: ReplicaID) -> Bool {
-    word & 0xFFFF == Int32(replica.number) && canTell(receiver)
+    packedBits & 0xFFFF == Int32(replica.number) && isVerifiable(by: receiver)
   }
 
   /// Returns whether the signature or MAC is valid for `receiver`, regardless of the signer.
-  @inlinable package func canTell(_ receiver: ReplicaID) -> Bool {
-    verdict != -1 && word >> (16 + Int32(receiver.number & 15)) & 1 == 0
+  @inlinable package func isVerifiable(by receiver: ReplicaID) -> Bool {
+    verdict != -1 && packedBits >> (16 + Int32(receiver.number & 15)) & 1 == 0
       && authenticator.isAddressed(to: receiver)
   }
 

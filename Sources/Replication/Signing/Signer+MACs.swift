@@ -13,7 +13,7 @@ extension Signer {
   }
 
   /// Returns a copy with the session keys and NEW-KEY counter of another signer of the same owner.
-  package func continuing(_ other: Signer) -> Signer {
+  package func withSessionKeys(of other: Signer) -> Signer {
     var signer: Signer = self
     signer.authenticator = other.authenticator
     signer.keyCounter = other.keyCounter
@@ -22,14 +22,14 @@ extension Signer {
 
   /// Returns a copy that computes a MAC for `receiver` only; digital signatures are unaffected.
   package func addressing(_ receiver: ReplicaID) -> Signer {
-    authenticator.isEmpty ? self : making(authenticator.restricted(to: receiver))
+    authenticator.isEmpty ? self : withAuthenticator(authenticator.restricted(to: receiver))
   }
 
   /// A copy that makes digital signatures instead of MACs.
-  package var signing: Signer { making(.none) }
+  package var usingSignatures: Signer { withAuthenticator(.none) }
 
   /// Returns a copy that computes exactly the MACs listed in `authenticator`.
-  package func making(_ authenticator: Authenticator) -> Signer {
+  package func withAuthenticator(_ authenticator: Authenticator) -> Signer {
     var signer: Signer = self
     signer.authenticator = authenticator
     return signer

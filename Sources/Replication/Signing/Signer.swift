@@ -6,7 +6,7 @@ public struct Signer: Hashable, Sendable {
   /// Whether the signer produces only corrupted signatures.
   private var isBroken: Bool = false
   /// The receivers for which this signer's signatures fail verification.
-  private var deaf: ReplicaSet = ReplicaSet(mask: 0)
+  private var rejectingReplicas: ReplicaSet = ReplicaSet(mask: 0)
   /// The cryptographic keys, or nil under ``Scheme/ideal``, which uses none.
   private var keys: KeyRing?
   /// The earliest epoch whose key the signer still holds.
@@ -20,7 +20,8 @@ public struct Signer: Hashable, Sendable {
   package var keyCounter: Int = 0
 
   /// A signer without a key, whose signatures always fail verification.
-  public static let broken: Signer = Signer(owner: .replica(ReplicaID(0)), keys: nil).corrupting
+  public static let broken: Signer = Signer(owner: .replica(ReplicaID(0)), keys: nil)
+    .withCorruptSignatures
 
   init(owner: Principal, keys: KeyRing?) {
     self.owner = owner
@@ -49,15 +50,15 @@ public struct Signer: Hashable, Sendable {
     as sender: Principal, in messageEpoch: Int?, for client: ClientID? = nil,
     _ content: () -> Encoder
   ) -> Signature {
-    if authenticator.isEmpty, isValidIdeally(as: sender, in: messageEpoch) {
-      return Signature(signedBy: sender, exceptFor: deaf)
+    if authenticator.isEmpty, isValidUnderIdealScheme(as: sender, in: messageEpoch) {
+      return Signature(signedBy: sender, exceptFor: rejectingReplicas)
     }
     return authenticate(as: sender, in: messageEpoch, for: client, content)
   }
 
   /// Whether the ideal scheme is in use and accepts this sender and epoch.
   @inline(__always)
-  private func isValidIdeally(as sender: Principal, in messageEpoch: Int?) -> Bool {
+  private func isValidUnderIdealScheme(as sender: Principal, in messageEpoch: Int?) -> Bool {
     keys == nil && !isBroken && sender == owner && messageEpoch ?? epoch >= epoch
   }
 
@@ -67,53 +68,58 @@ public struct Signer: Hashable, Sendable {
   ) -> Signature {
     let entries: Authenticator = authenticator.isEmpty || client == nil ? authenticator : .forClient
     let verdict: Signature =
-      isValidIdeally(as: sender, in: messageEpoch)
-      ? Signature(signedBy: sender, exceptFor: deaf)
+      isValidUnderIdealScheme(as: sender, in: messageEpoch)
+      ? Signature(signedBy: sender, exceptFor: rejectingReplicas)
       : signAndVerify(claiming: KeyName(sender, epoch: messageEpoch), entries, client, content)
     return verdict.with(entries)
   }
 
   private func signAndVerify(
-    claiming claimed: KeyName, _ entries: Authenticator, _ client: ClientID?,
+    claiming claimedKey: KeyName, _ entries: Authenticator, _ client: ClientID?,
     _ content: () -> Encoder
   ) -> Signature {
-    let used: KeyName = KeyName(owner, epoch: claimed.epoch.map { max($0, epoch) })
+    let signingKey: KeyName = KeyName(owner, epoch: claimedKey.epoch.map { max($0, epoch) })
     if let keys, !entries.isEmpty {
       let checks: [MACCheck] = entries.checks(
-        over: content(), by: used, claiming: claimed, client: client, masters: keys.masterKeys
+        over: content(), by: signingKey, claiming: claimedKey, client: client,
+        masters: keys.masterKeys
       ) { receiver in
         guard case .replica(let replica) = receiver else { return isBroken }
-        return isBroken || deaf.contains(replica)
+        return isBroken || rejectingReplicas.contains(replica)
       }
-      var rejecting: ReplicaSet = deaf
+      var failedReceivers: ReplicaSet = rejectingReplicas
       for check in checks where !check.isValid {
-        if case .replica(let replica) = check.receiver { rejecting.insert(replica) }
+        if case .replica(let replica) = check.receiver { failedReceivers.insert(replica) }
       }
       // A sender that deliberately corrupts every MAC still counts as the message's author.
-      let isSpoiltBySender: Bool = client == nil && rejecting == deaf && used == claimed
-      if checks.contains(where: \.isValid) || (isSpoiltBySender && !isBroken) {
-        return Signature(signedBy: claimed.owner, exceptFor: rejecting)
+      let isCorruptedBySender: Bool =
+        client == nil && failedReceivers == rejectingReplicas && signingKey == claimedKey
+      if checks.contains(where: \.isValid) || (isCorruptedBySender && !isBroken) {
+        return Signature(signedBy: claimedKey.owner, exceptFor: failedReceivers)
       }
     } else if let keys {
       let check: SignatureCheck = SignatureCheck(
-        signing: content(), with: isBroken ? nil : keys.pair(used), against: keys.publicKey(claimed)
+        signing: content(), with: isBroken ? nil : keys.pair(signingKey),
+        against: keys.publicKey(claimedKey)
       )
-      if check.isValid { return Signature(signedBy: claimed.owner, exceptFor: deaf) }
+      if check.isValid {
+        return Signature(signedBy: claimedKey.owner, exceptFor: rejectingReplicas)
+      }
     }
     // Verification failed for the claimed sender. Record which key was really used, so that the
     // failure can be explained.
-    if isBroken || used == claimed { return .invalid }
-    return used.epoch == claimed.epoch
-      ? Signature(signedBy: owner, exceptFor: deaf)
+    if isBroken || signingKey == claimedKey { return .invalid }
+    return signingKey.epoch == claimedKey.epoch
+      ? Signature(signedBy: owner, exceptFor: rejectingReplicas)
       : Signature(signedBy: owner, inWrongEpoch: epoch)
   }
 
   /// A placeholder signature that only records the owner, for protocols whose messages are not
   /// signed.
-  public var mark: Signature { isBroken ? .invalid : Signature(signedBy: owner) }
+  public var placeholderSignature: Signature { isBroken ? .invalid : Signature(signedBy: owner) }
 
   /// Returns a copy that has erased the keys of all epochs before `epoch`.
-  package func grown(to epoch: Int) -> Signer {
+  package func advanced(toEpoch epoch: Int) -> Signer {
     guard epoch > self.epoch else { return self }
     var signer: Signer = self
     signer.epoch = epoch
@@ -124,7 +130,7 @@ public struct Signer: Hashable, Sendable {
   }
 
   /// A copy whose signatures are corrupted before they are verified.
-  package var corrupting: Signer {
+  package var withCorruptSignatures: Signer {
     var signer: Signer = self
     signer.isBroken = true
     return signer
@@ -133,7 +139,7 @@ public struct Signer: Hashable, Sendable {
   /// Returns a copy whose signatures fail verification at the given replicas.
   package func failing(for replicas: ReplicaSet) -> Signer {
     var signer: Signer = self
-    signer.deaf = replicas
+    signer.rejectingReplicas = replicas
     return signer
   }
 
@@ -149,8 +155,8 @@ public struct Signer: Hashable, Sendable {
       bytes, over: content.bytes, under: keys.publicKey(KeyName(owner, epoch: nil)))
   }
 
-  public static func == (one: Self, other: Self) -> Bool {
-    one.owner == other.owner && one.isBroken == other.isBroken
+  public static func == (lhs: Self, rhs: Self) -> Bool {
+    lhs.owner == rhs.owner && lhs.isBroken == rhs.isBroken
   }
 
   public func hash(into hasher: inout Hasher) { hasher.combine(owner) }

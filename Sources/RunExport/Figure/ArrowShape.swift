@@ -6,13 +6,13 @@ struct ArrowShape {
   let ending: ArrowEnding
   /// The index of the arrow's request among the conflicting requests of its diagram; 0 for the
   /// first or only one.
-  var rival: Int = 0
+  var conflictIndex: Int = 0
   /// Whether the message was altered in transit.
   var isAltered: Bool = false
   /// How far a message in flight has come, from 0 to 1.
   var progress: Double = 1
 
-  private static let rivalDashes: [String] = ["7 3", "9 3 2 3", "4 4"]
+  private static let conflictDashPatterns: [String] = ["7 3", "9 3 2 3", "4 4"]
 
   func markup(_ writer: SVGWriter) -> String {
     guard isAltered else { return line(writer) }
@@ -21,7 +21,9 @@ struct ArrowShape {
   }
 
   private func line(_ writer: SVGWriter) -> String {
-    let dashes: String? = rival == 0 ? nil : Self.rivalDashes[(rival - 1) % Self.rivalDashes.count]
+    let dashes: String? =
+      conflictIndex == 0
+      ? nil : Self.conflictDashPatterns[(conflictIndex - 1) % Self.conflictDashPatterns.count]
     // Place the mark some way before the arrowhead, because several arrows end at the same point.
     let mark: Point = start.moved(
       towards: end, by: max(min(1 - 24 / length, 0.74), 1 - 48 / max(abs(end.y - start.y), 1)))
@@ -55,13 +57,14 @@ struct ArrowShape {
   private func arrow(_ dashes: String?, _ writer: SVGWriter) -> String {
     let tip: Point = start.moved(towards: end, by: 1 - 2 / length)
     let base: Point = start.moved(towards: end, by: 1 - 10 / length)
-    let (across, down): (Double, Double) = (
+    let (offsetX, offsetY): (Double, Double) = (
       2.6 * (end.y - start.y) / length, -2.6 * (end.x - start.x) / length
     )
     let corners: [Point] = [
-      tip, Point(x: base.x + across, y: base.y + down), Point(x: base.x - across, y: base.y - down),
+      tip, Point(x: base.x + offsetX, y: base.y + offsetY),
+      Point(x: base.x - offsetX, y: base.y - offsetY),
     ]
     return writer.line(from: start, to: base, dashes: dashes)
-      + "<path d=\"M\(corners.map(\.text).joined(separator: " "))z\"\(rival > 0 ? " " + writer.hollow : "")/>"
+      + "<path d=\"M\(corners.map(\.text).joined(separator: " "))z\"\(conflictIndex > 0 ? " " + writer.hollow : "")/>"
   }
 }

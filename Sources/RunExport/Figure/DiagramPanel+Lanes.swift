@@ -37,7 +37,7 @@ extension DiagramPanel {
       guard states.count > 1 else { return states[index].markup }
       let end: Int? = index + 1 < states.count ? states[index + 1].step : nil
       return
-        "<g\(SVGWriter.shown(from: states[index].step, until: end))>\(states[index].markup)</g>"
+        "<g\(SVGWriter.visibilityAttribute(from: states[index].step, until: end))>\(states[index].markup)</g>"
     }
   }
 
@@ -108,7 +108,7 @@ extension DiagramPanel {
     for track in recorded.tracks {
       let column: Int = column(of: track[0].arrow)
       if track[0].arrow.from == node { ends.append((track[0].step, x(column: column))) }
-      if track[0].arrow.to == node, let arrival = track.first(where: \.arrow.fate.hasArrived) {
+      if track[0].arrow.to == node, let arrival = track.first(where: \.arrow.status.hasArrived) {
         ends.append((arrival.step, x(column: column + 1)))
       }
     }

@@ -28,8 +28,8 @@ struct DiagramPanel {
     headings = cluster.formatter.headings(of: recorded.diagram)
     let widest: Double = headings.map { SVGWriter.width(of: $0, size: 13) }.max() ?? 0
     // All-to-all arrows of many replicas need wider columns.
-    let least: Double = (headings.count > 2 ? 92 : 124) + 9 * Double(max(lanes.count - 7, 0))
-    columnWidth = max(widest + 8, least).rounded()
+    let minimumWidth: Double = (headings.count > 2 ? 92 : 124) + 9 * Double(max(lanes.count - 7, 0))
+    columnWidth = max(widest + 8, minimumWidth).rounded()
   }
 
   var diagram: MessageDiagram { recorded.diagram }
@@ -38,13 +38,15 @@ struct DiagramPanel {
   /// The distance from the top to the first line.
   private var top: Double { writer.isForWebPage ? 42 : 76 }
   private var isDense: Bool { lanes.count > 9 }
-  private var pitch: Double { isDense ? 36 : 48 }
+  private var laneSpacing: Double { isDense ? 36 : 48 }
   var right: Double { x(column: headings.count) + 14 }
   var width: Double { max(right + 22, SVGWriter.width(of: title, size: 15)) }
-  var height: Double { top + pitch * Double(lanes.count - 1) + 24 }
+  var height: Double { top + laneSpacing * Double(lanes.count - 1) + 24 }
 
   func x(column: Int) -> Double { Self.left + 14 + columnWidth * Double(column) }
-  func y(_ node: Principal) -> Double { top + pitch * Double(lanes.firstIndex(of: node) ?? 0) }
+  func y(_ node: Principal) -> Double {
+    top + laneSpacing * Double(lanes.firstIndex(of: node) ?? 0)
+  }
   func column(of arrow: MessageDiagram.Arrow) -> Int { diagram.column(of: arrow.message) ?? 0 }
 
   /// The elements of the panel.
@@ -54,14 +56,14 @@ struct DiagramPanel {
 
   private var caption: [String] {
     let times: [Instant] = diagram.arrows.flatMap {
-      [$0.sent, $0.fate.mark.isPending ? $0.sent : $0.arrival ?? $0.sent]
+      [$0.sendTime, $0.status.category.isPending ? $0.sendTime : $0.arrival ?? $0.sendTime]
     }
     let period: String = "\(times.min()?.rounded ?? "") to \(times.max()?.rounded ?? "") s"
-    let letters: [String] = diagram.digests.map(cluster.formatter.name)
+    let requestLabels: [String] = diagram.digests.map(cluster.formatter.name)
     let requests: String =
-      letters.count > 1
-      ? "\(letters.joined(separator: " conflicts with ")), "
-      : letters.map { "request \($0), " }.joined()
+      requestLabels.count > 1
+      ? "\(requestLabels.joined(separator: " conflicts with ")), "
+      : requestLabels.map { "request \($0), " }.joined()
     return [
       writer.text(title, at: Point(x: 0, y: 15), size: 15, isBold: true),
       writer.text(requests + period, at: Point(x: 0, y: 31), .quiet, size: 11),
@@ -97,17 +99,19 @@ struct DiagramPanel {
         let arrow: MessageDiagram.Arrow = track[index].arrow
         var shape: ArrowShape = shape(of: arrow, offset: offset)
         shape.isAltered = arrow.message != track[0].arrow.message
-        let steps: String = SVGWriter.shown(
+        let steps: String = SVGWriter.visibilityAttribute(
           from: track[index].step, until: index + 1 < track.count ? track[index + 1].step : nil)
-        let letter: String = letter(on: arrow, shape)
-        let isMarked: Bool = shape.ending != .delivered || shape.isAltered || !letter.isEmpty
+        let labelMarkup: String = requestLabel(on: arrow, shape)
+        let isMarked: Bool = shape.ending != .delivered || shape.isAltered || !labelMarkup.isEmpty
         let attributes: String =
-          " data-message=\"\(arrow.id)\"" + (writer.isForWebPage ? steps + flight(arrow) : "")
+          " data-message=\"\(arrow.id)\""
+          + (writer.isForWebPage ? steps + flightAttribute(arrow) : "")
           + (isDense && !isMarked && !writer.isForWebPage ? " stroke-width=\"0.4\"" : "")
         drawn.append(
           (
             isMarked,
-            writer.group(colour(of: arrow), attributes: attributes, shape.markup(writer) + letter)
+            writer.group(
+              colour(of: arrow), attributes: attributes, shape.markup(writer) + labelMarkup)
           ))
       }
     }
@@ -116,9 +120,9 @@ struct DiagramPanel {
 
   /// Returns the `data-flight` attribute of a message in flight: its send and arrival times in
   /// milliseconds.
-  private func flight(_ arrow: MessageDiagram.Arrow) -> String {
-    arrow.fate.arrives.map {
-      " data-flight=\"\(arrow.sent.microseconds / 1_000) \($0.microseconds / 1_000)\""
+  private func flightAttribute(_ arrow: MessageDiagram.Arrow) -> String {
+    arrow.status.arrivalTime.map {
+      " data-flight=\"\(arrow.sendTime.microseconds / 1_000) \($0.microseconds / 1_000)\""
     } ?? ""
   }
 
@@ -127,25 +131,27 @@ struct DiagramPanel {
     return ArrowShape(
       start: Point(x: x(column: column) + offset, y: y(arrow.from)),
       end: Point(x: x(column: column + 1), y: y(arrow.to)), ending: ArrowEnding(arrow),
-      rival: diagram.side(of: arrow).flatMap(diagram.digests.firstIndex) ?? 0,
+      conflictIndex: diagram.competingDigest(of: arrow).flatMap(diagram.digests.firstIndex) ?? 0,
       progress: writer.isForWebPage ? 1 : min(max(arrow.extent(at: cluster.world.now), 0.2), 0.85))
   }
 
   /// Returns an arrow's colour, which identifies the request if requests conflict, and otherwise
   /// the phase.
   private func colour(of arrow: MessageDiagram.Arrow) -> FigureColour {
-    if arrow.fate.mark == .refused { return .fault }
-    guard let side = diagram.side(of: arrow) else { return FigureColour(Role(arrow.message.kind)) }
-    return FigureColour(Role(request: cluster.formatter.digests.firstIndex(of: side)))
+    if arrow.status.category == .rejected { return .fault }
+    guard let conflictingDigest = diagram.competingDigest(of: arrow) else {
+      return FigureColour(Role(arrow.message.kind))
+    }
+    return FigureColour(Role(request: cluster.formatter.digests.firstIndex(of: conflictingDigest)))
   }
 
   /// Returns the circled request label for a conflicting proposal, or an empty string for other
   /// arrows.
-  private func letter(on arrow: MessageDiagram.Arrow, _ shape: ArrowShape) -> String {
-    guard let side = diagram.side(of: arrow), shape.ending != .inFlight,
+  private func requestLabel(on arrow: MessageDiagram.Arrow, _ shape: ArrowShape) -> String {
+    guard let conflictingDigest = diagram.competingDigest(of: arrow), shape.ending != .inFlight,
       arrow.message.kind.role(in: cluster.formatter.protocol) == .propose
     else { return "" }
-    let name: String = cluster.formatter.name(of: side)
+    let name: String = cluster.formatter.name(of: conflictingDigest)
     let centre: Point = shape.start.moved(towards: shape.end, by: 0.55)
     return writer.ring(at: centre, radius: max(7.5, SVGWriter.width(of: name, size: 11) / 2))
       + writer.text(

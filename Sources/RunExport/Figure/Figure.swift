@@ -93,11 +93,11 @@ struct Figure {
   private static func inSequenceOrder(_ diagrams: [RecordedDiagram]) -> [RecordedDiagram] {
     var sorted: [RecordedDiagram] = diagrams
     for view in diagrams.map(\.view).uniqued() {
-      let places: [(place: Int, n: SequenceNumber)] = diagrams.indices.compactMap {
+      let slots: [(index: Int, n: SequenceNumber)] = diagrams.indices.compactMap {
         if case .sequence(let n, view) = diagrams[$0].diagram.subject { ($0, n) } else { nil }
       }
-      for (old, new) in zip(places, places.sorted { $0.n < $1.n }) {
-        sorted[old.place] = diagrams[new.place]
+      for (old, new) in zip(slots, slots.sorted { $0.n < $1.n }) {
+        sorted[old.index] = diagrams[new.index]
       }
     }
     return sorted

@@ -14,12 +14,12 @@ struct FigureColour: Hashable {
 
   private static let byRole: [Role: FigureColour] = [
     .quiet: quiet, .label: quiet, .frame: quiet, .fault: fault,
-    .alarm: FigureColour("alarm", fault.hex),
+    .alert: FigureColour("alarm", fault.hex),
     .prePrepare: FigureColour("pre-prepare", "#0b57b0"),
     .prepare: FigureColour("prepare", "#9a5b00"),
     .commit: FigureColour("commit", "#006b54"), .done: FigureColour("commit", "#006b54"),
     .viewChange: FigureColour("view-change", "#7b2aa0"), .client: FigureColour("client", "#404040"),
-    .upkeep: FigureColour("upkeep", "#55558c"), .leader: FigureColour("leader", "#7a5200"),
+    .maintenance: FigureColour("upkeep", "#55558c"), .leader: FigureColour("leader", "#7a5200"),
     .notice: FigureColour("leader", "#7a5200"), .digestA: FigureColour("request-a", "#0b57b0"),
     .digestB: FigureColour("request-b", "#b04a00"), .digestC: FigureColour("request-c", "#7b2aa0"),
     .digestD: FigureColour("request-d", "#006b54"),

@@ -16,11 +16,14 @@ struct FigureLegend {
 
   init(of panels: [DiagramPanel], writer: SVGWriter) {
     let (start, end): (Point, Point) = (Point(x: 0, y: 8), Point(x: Self.sampleWidth - 4, y: 8))
-    func entry(_ ending: ArrowEnding, rival: Int = 0, isAltered: Bool = false, _ meaning: String)
+    func entry(
+      _ ending: ArrowEnding, conflictIndex: Int = 0, isAltered: Bool = false, _ meaning: String
+    )
       -> Entry
     {
       let shape: ArrowShape = ArrowShape(
-        start: start, end: end, ending: ending, rival: rival, isAltered: isAltered, progress: 0.7)
+        start: start, end: end, ending: ending, conflictIndex: conflictIndex, isAltered: isAltered,
+        progress: 0.7)
       return Entry(
         sample: writer.group(ending == .rejected ? .fault : .plain, shape.markup(writer)),
         meaning: meaning)
@@ -33,7 +36,7 @@ struct FigureLegend {
       entry($0, $0.meaning)
     }
     if panels.contains(where: { $0.diagram.digests.count > 1 }) {
-      entries.append(entry(.delivered, rival: 1, "conflicting request"))
+      entries.append(entry(.delivered, conflictIndex: 1, "conflicting request"))
     }
     if panels.flatMap(\.recorded.tracks).contains(where: {
       $0[0].arrow.message != $0[$0.count - 1].arrow.message

@@ -73,7 +73,7 @@ struct SVGWriter {
 
   /// Returns the attribute that makes the web page show an element from step `first` up to, but
   /// excluding, `end`.
-  static func shown(from first: Int, until end: Int? = nil) -> String {
+  static func visibilityAttribute(from first: Int, until end: Int? = nil) -> String {
     " data-steps=\"\(first)\(end.map { " \($0)" } ?? "")\""
   }
 }

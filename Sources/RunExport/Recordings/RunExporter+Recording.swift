@@ -14,8 +14,8 @@ private enum Pace {
   static let shortestScreen: Int = 200
   static let shortestStop: Int = 2_500
   /// The reading time per character: 150 words a minute, at six characters a word.
-  static let character: Int = 66
-  static let thinking: Int = 5_000
+  static let perCharacter: Int = 66
+  static let timeToThink: Int = 5_000
 }
 
 /// Exports a run as a screen recording, paced for a lecture.
@@ -45,7 +45,8 @@ extension RunExporter {
         frame.stop.map { Self.marker(for: stops[$0], number: $0 + 1) }, frame.note,
       ].compactMap { $0 }
       recording.append(
-        screen.picture(at: frame.moment, stop: frame.stop, size: size), milliseconds: milliseconds,
+        screen.screenshot(at: frame.moment, stop: frame.stop, size: size),
+        milliseconds: milliseconds,
         marker: labels.isEmpty ? nil : labels.joined(separator: " Note: "))
     }
     let seconds: Int = (recording.milliseconds + 500) / 1_000
@@ -79,8 +80,8 @@ extension RunExporter {
     }
     schedule += run.map { ($0, Pace.event) }
     // Show the first and last screens long enough to be read.
-    for place in schedule.isEmpty ? [] : [0, schedule.count - 1] {
-      schedule[place].milliseconds = max(schedule[place].milliseconds, Pace.shortestStop)
+    for index in schedule.isEmpty ? [] : [0, schedule.count - 1] {
+      schedule[index].milliseconds = max(schedule[index].milliseconds, Pace.shortestStop)
     }
     return schedule
   }
@@ -89,11 +90,11 @@ extension RunExporter {
     guard let question = stop.question?.question else { return readingTime(of: stop.text) }
     return stop.revealsAnswer
       ? readingTime(of: ([stop.text] + (stop.solution?.reasons ?? [])).joined()) + Pace.shortestStop
-      : readingTime(of: ([stop.text] + question.choices).joined()) + Pace.thinking
+      : readingTime(of: ([stop.text] + question.choices).joined()) + Pace.timeToThink
   }
 
   private static func readingTime(of text: String) -> Int {
-    max(text.columns * Pace.character, Pace.shortestStop)
+    max(text.columns * Pace.perCharacter, Pace.shortestStop)
   }
 
   /// A label for a player's list of chapters, which must not give an answer away.

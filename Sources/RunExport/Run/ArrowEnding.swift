@@ -6,11 +6,11 @@ enum ArrowEnding: CaseIterable {
 
   init(_ arrow: MessageDiagram.Arrow) {
     self =
-      switch arrow.fate.mark {
+      switch arrow.status.category {
       case .lost, .withheld: .lost
       case .held: .held
-      case .onItsWay: .inFlight
-      case .refused: .rejected
+      case .inFlight: .inFlight
+      case .rejected: .rejected
       default: arrow.isVoteForOtherRequest ? .notCounted : .delivered
       }
   }

@@ -38,12 +38,13 @@ extension RunExporter {
     _ body: (Frame, Model) -> Void
   ) {
     var model: Model = model
-    for (place, part) in plan.parts.enumerated() {
+    for (partIndex, part) in plan.parts.enumerated() {
       let ranges: [ClosedRange<Int>] =
-        options.selectsMessages ? clusters[place].compactMap(\.selectedSteps) : [part.steps]
+        options.selectsMessages ? clusters[partIndex].compactMap(\.selectedSteps) : [part.steps]
       guard let first = ranges.map(\.lowerBound).min(), let last = ranges.map(\.upperBound).max()
       else { continue }
-      let selected: Set<Int>? = options.selectsMessages ? messageSteps(in: clusters[place]) : nil
+      let selected: Set<Int>? =
+        options.selectsMessages ? messageSteps(in: clusters[partIndex]) : nil
       for step in first...last {
         let moment: Moment = Moment(branch: part.branch, step: step)
         model.seek(moment)
@@ -55,7 +56,7 @@ extension RunExporter {
           stops = [nil]
         }
         for stop in stops {
-          body(Frame(part: place, moment: moment, stop: stop, note: note), model)
+          body(Frame(part: partIndex, moment: moment, stop: stop, note: note), model)
         }
       }
     }
@@ -67,7 +68,7 @@ extension RunExporter {
 
   /// Whether the present step of a history gets a frame; `selected` has the steps of the chosen messages.
   private func isShown(_ history: History, _ selected: Set<Int>?) -> Bool {
-    let isDelivery: Bool = history.recent.last?.first?.kind.copy != nil
+    let isDelivery: Bool = history.recentEvents.last?.first?.kind.messageWithID != nil
     if isDelivery, selected?.contains(history.step) == false { return false }
     return options.includesHousekeeping || !history.isAfterHousekeeping
   }

@@ -50,21 +50,25 @@ struct RecordedCluster {
     (self.formatter, self.options) = (formatter, options)
     let index: DiagramIndex = DiagramIndex(source.log, in: world)
     var view: View = source.firstView
-    var all: [RecordedDiagram] = []
+    var allDiagrams: [RecordedDiagram] = []
     for subject in index.subjects {
       view = subject.view ?? view
       if case .housekeeping = subject, !options.includesHousekeeping { continue }
       let diagram: MessageDiagram = index.diagram(
         of: subject, in: world, since: keepsContext ? 0 : steps.lowerBound)
       guard !diagram.arrows.isEmpty else { continue }
-      all.append(RecordedDiagram(diagram, in: source.log, view: view, emptyAt: steps.lowerBound))
+      allDiagrams.append(
+        RecordedDiagram(diagram, in: source.log, view: view, emptyAt: steps.lowerBound))
     }
-    var next: Int = steps.upperBound + 1
-    for place in all.indices.reversed() {
-      all[place].lastShownStep = max(all[place].lastShownStep, next - 1)
-      if !all[place].diagram.subject.isSecondary { next = min(next, all[place].proposalStep) }
+    var nextDiagramStart: Int = steps.upperBound + 1
+    for position in allDiagrams.indices.reversed() {
+      allDiagrams[position].lastShownStep = max(
+        allDiagrams[position].lastShownStep, nextDiagramStart - 1)
+      if !allDiagrams[position].diagram.subject.isSecondary {
+        nextDiagramStart = min(nextDiagramStart, allDiagrams[position].proposalStep)
+      }
     }
-    diagrams = all.filter { recorded in
+    diagrams = allDiagrams.filter { recorded in
       recorded.lastShownStep >= steps.lowerBound && options.sequence.map(recorded.concerns) != false
         && options.view.map { recorded.isIn($0, of: world.settings.protocol) } != false
     }
@@ -103,22 +107,22 @@ struct RecordedCluster {
       source.health(of: node, at: step)?.isCrashed == true
     }
     if let n = source.log.violatedSequence(at: step),
-      let place = diagrams.lastIndex(where: {
+      let index = diagrams.lastIndex(where: {
         $0.diagram.subject.sequence == n && $0.proposalStep <= step
       })
     {
-      return place
+      return index
     }
-    let traffic: [(place: Int, kinds: [Message.Kind])] = diagrams.indices
+    let traffic: [(index: Int, kinds: [Message.Kind])] = diagrams.indices
       .filter { diagrams[$0].steps.contains(step) }
       .map { ($0, diagrams[$0].traffic(at: step, excluding: isDown)) }.filter { !$0.1.isEmpty }
-    let agreeing: [MessageDiagram.Subject] = traffic.filter { place, kinds in
-      diagrams[place].proposalStep <= step && kinds.contains { $0 != .reply }
-    }.map { diagrams[$0.place].diagram.subject }.filter { !$0.isSecondary }
-    if let subject = DiagramIndex.choose(among: agreeing) {
-      return traffic.first { diagrams[$0.place].diagram.subject == subject }?.place
+    let subjectsInProgress: [MessageDiagram.Subject] = traffic.filter { index, kinds in
+      diagrams[index].proposalStep <= step && kinds.contains { $0 != .reply }
+    }.map { diagrams[$0.index].diagram.subject }.filter { !$0.isSecondary }
+    if let subject = DiagramIndex.choose(among: subjectsInProgress) {
+      return traffic.first { diagrams[$0.index].diagram.subject == subject }?.index
     }
-    return traffic.first?.place
+    return traffic.first?.index
       ?? diagrams.lastIndex { !$0.diagram.subject.isSecondary && $0.proposalStep <= step }
       ?? diagrams.indices.first
   }

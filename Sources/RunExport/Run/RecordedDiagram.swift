@@ -33,8 +33,9 @@ struct RecordedDiagram {
 
   /// Whether the diagram belongs to a view; in Multi-Paxos, a round such as 1 also matches ballots
   /// such as 1.2.
-  func isIn(_ wanted: View, of known: ReplicationProtocol) -> Bool {
-    view == wanted || known == .paxos && wanted.epoch == 0 && view.epoch == wanted.place
+  func isIn(_ wanted: View, of replicationProtocol: ReplicationProtocol) -> Bool {
+    view == wanted
+      || replicationProtocol == .paxos && wanted.epoch == 0 && view.epoch == wanted.numberInEpoch
   }
 
   /// The step of the first message that is not a request; until then nothing has a sequence number.
@@ -52,7 +53,7 @@ struct RecordedDiagram {
   func traffic(at step: Int, excluding isDown: (Principal) -> Bool) -> [Message.Kind] {
     tracks.compactMap { track in
       guard let state = track.last(where: { $0.step <= step }),
-        state.step == step || state.arrow.fate.mark == .onItsWay, !isDown(state.arrow.to)
+        state.step == step || state.arrow.status.category == .inFlight, !isDown(state.arrow.to)
       else { return nil }
       return state.arrow.message.kind
     }

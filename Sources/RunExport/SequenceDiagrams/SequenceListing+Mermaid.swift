@@ -31,11 +31,11 @@ extension SequenceListing {
       let lines: [String] = text.lines(ofAtMost: columns)
       return lines.isEmpty ? "#32;" : lines.map(\.escapedForMermaid).joined(separator: "<br/>")
     }
-    let everybody: String = "\(participants[0]),\(participants[participants.count - 1])"
+    let allLifelines: String = "\(participants[0]),\(participants[participants.count - 1])"
     switch item {
     case .heading(let text):
-      return ["rect rgba(128, 128, 128, 0.3)", "Note over \(everybody): \(label(text))", "end"]
-    case .note(let text, nil): return ["Note over \(everybody): \(label(text, columns: 60))"]
+      return ["rect rgba(128, 128, 128, 0.3)", "Note over \(allLifelines): \(label(text))", "end"]
+    case .note(let text, nil): return ["Note over \(allLifelines): \(label(text, columns: 60))"]
     case .note(let text, let node?): return ["Note over \(node): \(label(text, columns: 30))"]
     case .message(let sender, let copies, let text, let isDashed):
       return copies.map { copy in

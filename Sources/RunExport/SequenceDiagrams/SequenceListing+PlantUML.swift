@@ -41,8 +41,8 @@ extension SequenceListing {
     switch item {
     case .heading(let text): return [entry(text, columns: 60, padding: 28) { "== \($0) ==" }]
     case .note(let text, nil):
-      let everybody: String = "\(participants[0]), \(participants[participants.count - 1])"
-      return [entry(text, columns: 60, padding: 20) { "note over \(everybody) : \($0)" }]
+      let allLifelines: String = "\(participants[0]), \(participants[participants.count - 1])"
+      return [entry(text, columns: 60, padding: 20) { "note over \(allLifelines) : \($0)" }]
     case .note(let text, let node?):
       return [entry(text, columns: min(columns, 32), padding: 18) { "rnote over \(node) : \($0)" }]
     case .message(let sender, let copies, let text, let isDashed):

@@ -47,13 +47,13 @@ struct SequenceListing {
       if clusters.count > 1 {
         items.append((range.lowerBound, .heading(cluster.world.protocolName)))
       }
-      let own: [(step: Int, item: Item)] =
+      let clusterItems: [(step: Int, item: Item)] =
         Self.items(of: cluster, in: range)
         + (index > 0 ? [] : notes).filter { range.contains($0.step) }.map {
           ($0.step, .note($0.text, at: nil))
         }
       // The sort is stable, so a note follows the rows of its step.
-      items += own.sorted { $0.step < $1.step }
+      items += clusterItems.sorted { $0.step < $1.step }
     }
     items.removeAll {
       if case .note(_, let node?) = $0.item { !participants.contains(node) } else { false }
@@ -65,7 +65,7 @@ struct SequenceListing {
   {
     var arrows: [Int: (arrow: MessageDiagram.Arrow, isRival: Bool)] = [:]
     for diagram in cluster.diagrams.map(\.diagram) {
-      for arrow in diagram.arrows { arrows[arrow.id] = (arrow, diagram.isRival(arrow)) }
+      for arrow in diagram.arrows { arrows[arrow.id] = (arrow, diagram.isConflicting(arrow)) }
     }
     var items: [(step: Int, item: Item)] = []
     for row in cluster.source.rows.diagramRows {
@@ -74,27 +74,28 @@ struct SequenceListing {
       }
       // A copy that was altered on its way differs from the others.
       for message in shown.map(\.arrow.message).uniqued() {
-        let alike: [(arrow: MessageDiagram.Arrow, isRival: Bool)] = shown.filter {
+        let sameContent: [(arrow: MessageDiagram.Arrow, isRival: Bool)] = shown.filter {
           $0.arrow.message == message
         }
         var label: String = cluster.formatter.short(message)
-        if case .repeated = row.content { label += " (duplicate)" }
+        if case .duplicate = row.content { label += " (duplicate)" }
         if message != row.message { label += " (altered)" }
-        let copies: [Copy] = alike.map {
+        let copies: [Copy] = sameContent.map {
           Copy(
             to: $0.arrow.to, ending: ArrowEnding($0.arrow),
-            wasHeld: $0.arrow.fate != .held
-              && cluster.source.log.states(of: $0.arrow.id).contains { $0.arrow.fate == .held })
+            wasHeld: $0.arrow.status != .held
+              && cluster.source.log.states(of: $0.arrow.id).contains { $0.arrow.status == .held })
         }
         items.append(
           (
-            row.place.step,
+            row.position.step,
             .message(
-              from: alike[0].arrow.from, copies: copies, label: label, isDashed: alike[0].isRival)
+              from: sameContent[0].arrow.from, copies: copies, label: label,
+              isDashed: sameContent[0].isRival)
           ))
       }
-      if range.contains(row.place.step), let text = note(for: row, of: cluster) {
-        items.append((row.place.step, .note(text, at: row.from)))
+      if range.contains(row.position.step), let text = note(for: row, of: cluster) {
+        items.append((row.position.step, .note(text, at: row.from)))
       }
     }
     return items
@@ -109,7 +110,7 @@ struct SequenceListing {
     where timer != .viewChange && timer != .retry && !cluster.options.includesHousekeeping:
       return nil
     case .fault:
-      let event: TraceEvent = TraceEvent(step: row.place.step, time: row.time, kind: kind)
+      let event: TraceEvent = TraceEvent(step: row.position.step, time: row.time, kind: kind)
       return Narrator(cluster.world).sentences([event]).first
     default: return cluster.formatter.labels(of: kind, at: row.from).first
     }
@@ -136,10 +137,10 @@ struct SequenceListing {
     guard total > limit else { return entries.map(\.text).joined() }
     // Suggest steps that fill only 80% of the limit, because a truncated run adds "(in flight)" to
     // some labels.
-    var room: Int = limit * 4 / 5
+    var remainingSize: Int = limit * 4 / 5
     let excess: Entry? = entries.sorted { $0.step < $1.step }.first {
-      room -= $0.size
-      return room < 0
+      remainingSize -= $0.size
+      return remainingSize < 0
     }
     throw ExportError(tooLarge: reason(total), fitting: excess.flatMap { steps.before($0.step) })
   }

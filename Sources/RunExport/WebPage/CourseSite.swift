@@ -28,14 +28,14 @@ package struct CourseSite {
   }
 
   /// Returns the web page of the lesson at a position in ``entries``.
-  package func page(at place: Int, _ exporter: RunExporter) throws(ExportError) -> String {
-    let neighbours: [(place: Int, label: String)] = [
-      (place - 1, "Previous lesson"), (place + 1, "Next lesson"),
+  package func page(at position: Int, _ exporter: RunExporter) throws(ExportError) -> String {
+    let neighbours: [(index: Int, label: String)] = [
+      (position - 1, "Previous lesson"), (position + 1, "Next lesson"),
     ]
     let links: [String] =
       ["<a href=\"\(Self.indexFile)\">All lessons</a>"]
-      + neighbours.filter { entries.indices.contains($0.place) }.map {
-        "<a href=\"\(entries[$0.place].file)\" title=\"\(entries[$0.place].title)\">\($0.label)</a>"
+      + neighbours.filter { entries.indices.contains($0.index) }.map {
+        "<a href=\"\(entries[$0.index].file)\" title=\"\(entries[$0.index].title)\">\($0.label)</a>"
       }
     return try exporter.webPage(
       ExportPlan(throughStopsOf: exporter.model, exporter.options), links: links.joined()
@@ -55,9 +55,9 @@ package struct CourseSite {
   }
 
   private func item(for entry: Entry) -> String {
-    let sections: [String] = entry.scenario.about.sections
+    let sections: [String] = entry.scenario.metadata.sections
     let facts: [String?] = [
-      entry.scenario.about.minutes.map { "\($0) minutes" },
+      entry.scenario.metadata.minutes.map { "\($0) minutes" },
       sections.isEmpty
         ? nil
         : "\(sections.count == 1 ? "section" : "sections") \(sections.joined(separator: ", "))",

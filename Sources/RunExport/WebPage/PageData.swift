@@ -38,13 +38,13 @@ struct PageData {
 
   /// Adds a part of the plan, with the messages in each cluster's diagrams.
   mutating func addPart(branch: String, _ clusters: [RecordedCluster]) {
-    let described: [JSON] = clusters.map { cluster in
+    let encodedClusters: [JSON] = clusters.map { cluster in
       let messages: [(String, JSON)] = cluster.diagrams.flatMap(\.tracks).map {
         ("\($0[0].arrow.id)", message($0, in: cluster))
       }
       return .object(messages)
     }
-    parts.append(.object([("branch", .string(branch)), ("clusters", .array(described))]))
+    parts.append(.object([("branch", .string(branch)), ("clusters", .array(encodedClusters))]))
   }
 
   mutating func add(_ frame: Frame, of model: Model, _ clusters: [RecordedCluster]) {
@@ -60,7 +60,7 @@ struct PageData {
     frames.append(
       .array([
         .number(frame.part), .number(step), .number(model.world.now.microseconds / 1_000),
-        frame.stop.map(JSON.number) ?? .null, text(screen.lastEvent), text(screen.awaited),
+        frame.stop.map(JSON.number) ?? .null, text(screen.lastEvent), text(screen.waitingText),
         text(frame.note), .array(states),
       ]))
   }
@@ -70,9 +70,9 @@ struct PageData {
     let first: MessageDiagram.Arrow = track[0].arrow
     let states: [JSON] = track.map { step, arrow in
       let verdict: String =
-        arrow == first && arrow.fate.arrives != nil
+        arrow == first && arrow.status.arrivalTime != nil
         ? "\(arrow.from) sends the message."
-        : cluster.formatter.sentence(arrow.fate, from: arrow.from, to: arrow.to)
+        : cluster.formatter.sentence(arrow.status, from: arrow.from, to: arrow.to)
       return .array([.number(step), content(arrow.message, in: cluster), text(verdict)])
     }
     return .array([text("\(first.from)"), text("\(first.to)"), .array(states)])
@@ -81,7 +81,7 @@ struct PageData {
   private mutating func content(_ message: Message, in cluster: RecordedCluster) -> JSON {
     let formatter: EventFormatter = cluster.formatter
     let content: Content = Content(message: message, name: formatter.short(message))
-    if let known = contents[content] { return known }
+    if let existing = contents[content] { return existing }
     let fields: [JSON] = formatter.fields(message).map { field in
       let meaning: String? = formatter.meaning(
         of: field, in: message, under: cluster.world.settings)
@@ -92,7 +92,7 @@ struct PageData {
   }
 
   private mutating func card(_ card: ClusterSummary.Card) -> JSON {
-    if let known = cards[card] { return known }
+    if let existing = cards[card] { return existing }
     let sections: [JSON] = [card.status, card.sequences, card.log].map {
       .array($0.map { line($0) })
     }
@@ -101,7 +101,7 @@ struct PageData {
   }
 
   private mutating func line(_ spans: [Span]) -> JSON {
-    if let known = lines[spans] { return known }
+    if let existing = lines[spans] { return existing }
     let encoded: [JSON] = spans.filter { !$0.text.isEmpty }.map {
       .array([.string($0.text), .string(Self.classes(of: $0.style))])
     }

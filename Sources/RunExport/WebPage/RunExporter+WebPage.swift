@@ -28,15 +28,16 @@ extension RunExporter {
     let clusters: [[RecordedCluster]] = try record(plan, keepingContext: true)
     var data: PageData = PageData()
     var templates: [String] = []
-    for (place, part) in plan.parts.enumerated() {
-      data.addPart(branch: model.history.branches[part.branch].name, clusters[place])
+    for (partIndex, part) in plan.parts.enumerated() {
+      data.addPart(branch: model.history.branches[part.branch].name, clusters[partIndex])
     }
     for index in clusters[0].indices {
       templates += Self.diagramTemplates(ofCluster: index, clusters.map { $0[index] })
     }
     visitFrames(of: plan, clusters, hasStops: !stops.isEmpty) { frame, model in
       data.add(frame, of: model, clusters[frame.part])
-      if let stop = frame.stop, let tab = model.tabPicture(ofStop: stop, size: Self.tabPictureSize)
+      if let stop = frame.stop,
+        let tab = model.tabScreenshot(ofStop: stop, size: Self.tabPictureSize)
       {
         let name: String = "The \(tab.title) tab"
         templates.append(
@@ -54,7 +55,7 @@ extension RunExporter {
       "signature": exportSignature, "title": title.escapedForXML, "links": links,
       "templates": templates.joined(separator: "\n"), "data": json.textForScriptElement,
     ])
-    let total: Int = model.lesson?.total ?? 0
+    let total: Int = model.lesson?.stopCount ?? 0
     return Output(
       text: text,
       contents: pluralised(data.frameCount, "step")

@@ -13,18 +13,18 @@ extension StopSummary {
     ])
   }
 
-  private func json(_ asked: Scenario.QuestionBlock) -> JSON {
+  private func json(_ block: Scenario.QuestionBlock) -> JSON {
     let answer: JSON? = solution.map { solution in
       .object([
-        ("text", .string(asked.question.answer(solution))),
-        ("right", .array(solution.right.map(JSON.number))),
+        ("text", .string(block.question.answer(solution))),
+        ("right", .array(solution.correctChoices.map(JSON.number))),
         ("remarks", Self.strings(solution.remarks.map { $0 ?? "" })),
         ("reasons", Self.strings(solution.reasons)),
       ])
     }
     return .object([
-      ("id", .number(asked.ask)), ("text", .string(asked.question.text)),
-      ("choices", Self.strings(asked.question.choices)), ("answer", answer ?? .null),
+      ("id", .number(block.askIndex)), ("text", .string(block.question.text)),
+      ("choices", Self.strings(block.question.choices)), ("answer", answer ?? .null),
     ])
   }
 

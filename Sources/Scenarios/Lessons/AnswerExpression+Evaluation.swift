@@ -13,11 +13,11 @@ extension AnswerExpression {
   package func value(in world: World) throws(CommandError) -> AnswerValue {
     switch self {
     case .whether(let condition):
-      try world.resolve(condition)
+      try world.validate(condition)
       return .truth(world.holds(condition))
     case .who(let condition):
-      try world.resolve(condition)
-      return .replicas(world.members.replicas.filter { world.holds(condition.about($0)) })
+      try world.validate(condition)
+      return .replicas(world.members.replicas.filter { world.holds(condition.applied(to: $0)) })
     case .watchExpression(let watchExpression):
       try world.check(watchExpression)
       return AnswerValue(world.value(of: watchExpression))
@@ -25,7 +25,7 @@ extension AnswerExpression {
     case .copies(let pattern): return .number(world.copiesSent(like: pattern))
     case .votes(let replica, let kind, let n):
       return .number(try world.tally(of: kind, n, at: replica).have)
-    case .lack(let replica, let kind, let n):
+    case .missingVotes(let replica, let kind, let n):
       let tally = try world.tally(of: kind, n, at: replica)
       return .number(max(tally.need - tally.have, 0))
     case .digest(let replica, let n):
@@ -39,15 +39,16 @@ extension AnswerExpression {
     case .size(.n): return .number(world.cluster.replicaCount)
     case .size(.f): return .number(world.cluster.faultsTolerated)
     case .size(.quorum): return .number(world.cluster.quorum)
-    case .stated(let fact, let condition):
+    case .literal(let literal, let condition):
       if let condition {
-        try world.resolve(condition)
+        try world.validate(condition)
         guard world.holds(condition) else {
           throw CommandError(
-            "the scenario's answer is \(fact.text), but its condition `\(condition.text)` is false")
+            "the scenario's answer is \(literal.text), but its condition `\(condition.text)` is false"
+          )
         }
       }
-      return fact
+      return literal
     }
   }
 }
@@ -58,14 +59,14 @@ extension World {
   fileprivate func tally(
     of kind: Message.Kind, _ n: SequenceNumber, at replica: ReplicaID
   ) throws(CommandError) -> (have: Int, need: Int) {
-    guard let own = pbft(replica) else { return try leadersTally(of: kind, n, at: replica) }
-    let facts = slotSummary(of: n, at: own)
+    guard let state = pbft(replica) else { return try leadersTally(of: kind, n, at: replica) }
+    let slot = slotSummary(of: n, at: state)
     switch kind {
-    case .prePrepare: return (facts.prePrepare == nil ? 0 : 1, 1)
-    case .prepare: return (facts.prepares.have, facts.prepares.need)
-    case .commit: return (facts.commits.have, facts.commits.need)
+    case .prePrepare: return (slot.prePrepare == nil ? 0 : 1, 1)
+    case .prepare: return (slot.prepares.have, slot.prepares.need)
+    case .commit: return (slot.commits.have, slot.commits.need)
     case .checkpoint:
-      let tally = checkpointTally(of: n, at: own).tally
+      let tally = checkpointTally(of: n, at: state).tally
       return (tally.have, tally.need)
     default:
       throw CommandError("PBFT has no \(kind.rawValue) message", help: "ask for PREPARE or COMMIT")
@@ -78,12 +79,14 @@ extension World {
   {
     try require(.inspection)
     let vote: Message.Kind = settings.protocol.voteKind
-    guard kind == vote, summary(of: replica).leads else {
+    guard kind == vote, summary(of: replica).isLeader else {
       throw CommandError(
         "in \(protocolName) only the leader counts votes, and the votes are \(vote.rawValue) messages",
         help: "ask the leader, as in `R0 has \(vote.rawValue) \(n.number)`")
     }
-    if let own = viewstamped(replica) { return (own.holders(of: n), settings.needs.prepares) }
+    if let state = viewstamped(replica) {
+      return (state.acknowledgementCount(for: n), settings.needs.prepares)
+    }
     // The votes for a chosen value are discarded, and no more are needed.
     return (
       paxos(replica)?.votes(for: n)?.count ?? 0,
@@ -98,7 +101,7 @@ extension AnswerValue {
     switch value {
     case .number(let number): self = .number(number)
     case .status(let status): self = .word(status.rawValue)
-    case .milestone(let milestone): self = .word(milestone?.word ?? "not proposed")
+    case .milestone(let milestone): self = .word(milestone?.name ?? "not proposed")
     case .text(let text): self = .word(text ?? "nothing")
     }
   }

@@ -11,11 +11,11 @@ package struct Assignment: Hashable, Sendable {
   package var remarks: [Remark] = []
   package var goals: [LessonLine.Goal] = []
   /// The keywords of the allowed commands; if empty, every command except `rule` is allowed.
-  package var allowed: [String] = []
-  package var mostCommands: Int?
-  package var mostFaults: Int?
+  package var allowedCommands: [String] = []
+  package var maxCommands: Int?
+  package var maxFaults: Int?
   /// The simulated time after the last command within which a goal must become true.
-  package var patience = Duration.seconds(60)
+  package var timeLimit = Duration.seconds(60)
   package var hints: [String] = []
   /// The commands of the shortest known solution.
   package var solution: [Command] = []
@@ -28,10 +28,10 @@ package struct Assignment: Hashable, Sendable {
   /// Explains why the condition of a goal or remark can never hold in this cluster; nil if every
   /// condition can.
   package func impossibleCondition(in world: World) -> String? {
-    guard !world.settings.restores(.acceptingImpossibleConditions) else { return nil }
+    guard !world.settings.usesLegacy(.acceptingImpossibleConditions) else { return nil }
     for condition in goals.map(\.condition) + remarks.map(\.condition) {
       do throws(CommandError) {
-        try world.resolve(condition)
+        try world.validate(condition)
       } catch {
         return "`\(condition.text)`: \(error.description)"
       }
@@ -40,17 +40,17 @@ package struct Assignment: Hashable, Sendable {
   }
 
   /// Returns the reason why the assignment forbids a command; nil if the command is allowed.
-  package func obstacle(to command: Command) -> String? {
-    guard command.counts else { return nil }
-    if mostCommands != nil, case .each = command.unwrapped {
+  package func rejectionReason(for command: Command) -> String? {
+    guard command.countsTowardsLimit else { return nil }
+    if maxCommands != nil, case .each = command.unwrapped {
       return "`each` is not allowed here, because commands are counted; name one message"
     }
     let word = command.word
-    guard !allowed.isEmpty else {
+    guard !allowedCommands.isEmpty else {
       return word == "rule" ? "rules cannot be changed here" : nil
     }
-    return allowed.contains(word)
-      ? nil : "\(word) is not allowed here; you may use \(allowed.joined(separator: ", "))"
+    return allowedCommands.contains(word)
+      ? nil : "\(word) is not allowed here; you may use \(allowedCommands.joined(separator: ", "))"
   }
 }
 
@@ -59,7 +59,7 @@ extension Command {
   package var word: String { String(unwrapped.text.prefix { $0 != " " }) }
 
   /// Whether the command counts towards a task's command limit; `step` and `run` do not.
-  package var counts: Bool {
+  package var countsTowardsLimit: Bool {
     switch unwrapped {
     case .step, .run, .runUntil: false
     default: true
@@ -85,17 +85,17 @@ extension Scenario {
     default: return nil
     }
     for line in lines[(index + 1)...] {
-      guard case .lesson(let part) = line.statement, part.isPart else { break }
+      guard case .lesson(let part) = line.statement, part.belongsToPreviousStop else { break }
       switch part {
       case .when(let condition, let text):
         assignment.remarks.append(Assignment.Remark(condition: condition, text: text))
       case .until(let condition, let text):
         assignment.goals.append(LessonLine.Goal(condition, text: text))
       case .goal(let goal): assignment.goals.append(goal)
-      case .allow(let words): assignment.allowed += words
-      case .limit(.commands(let count)): assignment.mostCommands = count
-      case .limit(.faults(let count)): assignment.mostFaults = count
-      case .limit(.time(let time)): assignment.patience = time
+      case .allow(let words): assignment.allowedCommands += words
+      case .limit(.commands(let count)): assignment.maxCommands = count
+      case .limit(.faults(let count)): assignment.maxFaults = count
+      case .limit(.time(let time)): assignment.timeLimit = time
       case .hint(let text): assignment.hints.append(text)
       case .solution(let command): assignment.solution.append(command)
       default: break

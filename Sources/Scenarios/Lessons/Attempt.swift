@@ -11,19 +11,19 @@ package struct Attempt: Sendable {
   package let start: Int
   /// For each goal, the step at which it became true or, for a `keep` goal, false; nil if that has
   /// not happened.
-  package private(set) var decided: [Int?]
+  package private(set) var goalSteps: [Int?]
   /// For each remark, the step at which its condition became true; nil if it has not.
-  package private(set) var remarked: [Int?]
+  package private(set) var remarkSteps: [Int?]
   /// The student's commands that count towards the command limit.
   package private(set) var commands: [Command] = []
   /// The first violation of the task's rules, after which no further goal can be reached.
   package private(set) var breach: Breach?
   /// Whether every `goal` is reached, after which nothing changes the points.
   private var hasReachedGoals: Bool = false
-  private var lastCommand: Instant
-  private var trail = HistoryCursor()
+  private var lastCommandTime: Instant
+  private var cursor = HistoryCursor()
   /// The last step of the history that has been evaluated.
-  private var seen: Int
+  private var lastEvaluatedStep: Int
 
   package struct Breach: Hashable, Sendable {
     package let step: Int
@@ -33,103 +33,104 @@ package struct Attempt: Sendable {
   /// An attempt that begins at the present moment of a history.
   package init(_ assignment: Assignment, from history: History) {
     self.assignment = assignment
-    (start, seen) = (history.step, history.step)
-    lastCommand = history.world.now
-    decided = Array(repeating: nil, count: assignment.goals.count)
-    remarked = Array(repeating: nil, count: assignment.remarks.count)
-    _ = trail.turn(to: history)
-    look(at: history.world)
+    (start, lastEvaluatedStep) = (history.step, history.step)
+    lastCommandTime = history.world.now
+    goalSteps = Array(repeating: nil, count: assignment.goals.count)
+    remarkSteps = Array(repeating: nil, count: assignment.remarks.count)
+    _ = cursor.adoptPath(of: history)
+    evaluateConditions(in: history.world)
   }
 
   /// Evaluates the steps taken since the last call.
   ///
   /// After a rewind or a change of branch, evaluates the attempt again from its start.
   package mutating func follow(_ history: History) {
-    let common = trail.turn(to: history)
-    guard history.step != seen || common < seen else { return }
-    guard common >= start, history.step >= start else { return }
-    if common < seen || history.step < seen {
+    let lastCommonStep = cursor.adoptPath(of: history)
+    guard history.step != lastEvaluatedStep || lastCommonStep < lastEvaluatedStep else { return }
+    guard lastCommonStep >= start, history.step >= start else { return }
+    if lastCommonStep < lastEvaluatedStep || history.step < lastEvaluatedStep {
       // The history has switched to another branch or gone back on this one, so start again.
       var beginning = history
       beginning.seek(start)
-      var again = Attempt(assignment, from: beginning)
-      again.walk(to: history)
-      again.trail = trail
-      self = again
+      var restarted = Attempt(assignment, from: beginning)
+      restarted.evaluateSteps(upTo: history)
+      restarted.cursor = cursor
+      self = restarted
     } else {
-      walk(to: history)
+      evaluateSteps(upTo: history)
     }
   }
 
   /// Checks the one step taken since the last call, if any; for callers that never go back in time.
   package mutating func advance(with history: History) {
-    guard history.step > seen else { return }
-    look(at: history.world, after: history.recordedAction(after: history.step - 1))
-    seen = history.step
+    guard history.step > lastEvaluatedStep else { return }
+    evaluateStep(in: history.world, after: history.recordedAction(after: history.step - 1))
+    lastEvaluatedStep = history.step
   }
 
-  private mutating func walk(to history: History) {
-    guard history.step > seen else { return }
-    if history.step > seen + 1 {
+  private mutating func evaluateSteps(upTo history: History) {
+    guard history.step > lastEvaluatedStep else { return }
+    if history.step > lastEvaluatedStep + 1 {
       var past = history
-      past.seek(seen)
+      past.seek(lastEvaluatedStep)
       while past.step + 1 < history.step {
         past.seek(past.step + 1)
-        look(at: past.world, after: history.recordedAction(after: past.step - 1))
+        evaluateStep(in: past.world, after: history.recordedAction(after: past.step - 1))
       }
     }
-    look(at: history.world, after: history.recordedAction(after: history.step - 1))
-    seen = history.step
+    evaluateStep(in: history.world, after: history.recordedAction(after: history.step - 1))
+    lastEvaluatedStep = history.step
   }
 
-  private mutating func look(at world: World, after action: RecordedAction?) {
-    if case .command(let command)? = action, command.counts { take(command, world) }
+  private mutating func evaluateStep(in world: World, after action: RecordedAction?) {
+    if case .command(let command)? = action, command.countsTowardsLimit { record(command, world) }
     // A faulty spare starts to count when it joins, which is some steps after the command.
     if world.settings.isReconfigurable, !commands.isEmpty { checkFaults(in: world) }
-    look(at: world)
+    evaluateConditions(in: world)
   }
 
-  private mutating func take(_ command: Command, _ world: World) {
+  private mutating func record(_ command: Command, _ world: World) {
     commands.append(command)
-    lastCommand = world.now
-    if let obstacle = assignment.obstacle(to: command) { breach(obstacle, world.step) }
-    if let most = assignment.mostCommands, commands.count > most {
-      breach("this is command \(commands.count), but the limit is \(most)", world.step)
+    lastCommandTime = world.now
+    if let reason = assignment.rejectionReason(for: command) { recordBreach(reason, world.step) }
+    if let limit = assignment.maxCommands, commands.count > limit {
+      recordBreach("this is command \(commands.count), but the limit is \(limit)", world.step)
     }
     checkFaults(in: world)
   }
 
   private mutating func checkFaults(in world: World) {
-    guard let most = assignment.mostFaults, case let faults = world.faultCount, faults > most else {
+    guard let limit = assignment.maxFaults, case let faults = world.faultCount, faults > limit
+    else {
       return
     }
     let faulty: String = faults == 1 ? "1 replica is" : "\(faults) replicas are"
-    breach("\(faulty) faulty, but the limit is \(most)", world.step)
+    recordBreach("\(faulty) faulty, but the limit is \(limit)", world.step)
   }
 
-  private mutating func breach(_ text: String, _ step: Int) {
+  private mutating func recordBreach(_ text: String, _ step: Int) {
     if breach == nil { breach = Breach(step: step, text: text) }
   }
 
-  private mutating func look(at world: World) {
+  private mutating func evaluateConditions(in world: World) {
     for (index, remark) in assignment.remarks.enumerated()
-    where remarked[index] == nil && world.holds(remark.condition) {
-      remarked[index] = world.step
+    where remarkSteps[index] == nil && world.holds(remark.condition) {
+      remarkSteps[index] = world.step
     }
     if hasReachedGoals { return }
     let isLate =
-      world.now.microseconds - lastCommand.microseconds > assignment.patience.microseconds
-    for (index, goal) in assignment.goals.enumerated() where decided[index] == nil {
+      world.now.microseconds - lastCommandTime.microseconds > assignment.timeLimit.microseconds
+    for (index, goal) in assignment.goals.enumerated() where goalSteps[index] == nil {
       if goal.isKept {
-        if !world.holds(goal.condition) { decided[index] = world.step }
+        if !world.holds(goal.condition) { goalSteps[index] = world.step }
       } else if breach == nil, !isLate, world.holds(goal.condition) {
-        decided[index] = world.step
+        goalSteps[index] = world.step
       }
     }
     let goals: [LessonLine.Goal] = assignment.goals
     hasReachedGoals =
       goals.contains { !$0.isKept }
-      && goals.indices.allSatisfy { goals[$0].isKept || decided[$0] != nil }
+      && goals.indices.allSatisfy { goals[$0].isKept || goalSteps[$0] != nil }
   }
 }
 
@@ -138,10 +139,10 @@ extension Attempt {
   ///
   /// If the task also has ordinary goals, a `keep` goal counts only once one of those is reached.
   package func isReached(_ index: Int) -> Bool {
-    guard assignment.goals[index].isKept else { return decided[index] != nil }
-    let others = assignment.goals.indices.filter { !assignment.goals[$0].isKept }
-    return decided[index] == nil && (breach == nil || hasReachedGoals)
-      && (others.isEmpty || others.contains { decided[$0] != nil })
+    guard assignment.goals[index].isKept else { return goalSteps[index] != nil }
+    let ordinaryGoals = assignment.goals.indices.filter { !assignment.goals[$0].isKept }
+    return goalSteps[index] == nil && (breach == nil || hasReachedGoals)
+      && (ordinaryGoals.isEmpty || ordinaryGoals.contains { goalSteps[$0] != nil })
   }
 
   /// Whether every goal is reached.
@@ -153,9 +154,9 @@ extension Attempt {
   ///
   /// The attempt must already have evaluated the history up to its current step.
   package mutating func wait(in history: inout History, atMost steps: Int = .max) {
-    let end = history.world.now + assignment.patience
-    let last = history.step + Swift.min(steps, 1 << 40)
-    while !isSettled, history.step < last, let due = history.world.next?.due, due <= end {
+    let end = history.world.now + assignment.timeLimit
+    let lastStep = history.step + Swift.min(steps, 1 << 40)
+    while !isSettled, history.step < lastStep, let due = history.world.next?.due, due <= end {
       guard (try? history.perform(.step)) != nil else { return }
       advance(with: history)
     }

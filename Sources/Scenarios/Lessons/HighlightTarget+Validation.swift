@@ -8,7 +8,7 @@ extension HighlightTarget {
   package func whyMissing(in world: World) -> String? {
     switch self {
     case .replica, .rule: return nil
-    case .cell(let replica, _, let n):
+    case .milestone(let replica, _, let n):
       if let watermarks = world.summary(of: replica).watermarks,
         n <= watermarks.lowerBound || n > watermarks.upperBound
       {

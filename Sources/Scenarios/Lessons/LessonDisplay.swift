@@ -7,15 +7,15 @@ package struct LessonDisplay: Hashable, Sendable {
   package private(set) var replica: ReplicaID?
   package private(set) var isBig: Bool?
   /// The highlighted targets, which are cleared at the lesson's next stop.
-  package private(set) var pointers: [HighlightTarget] = []
+  package private(set) var highlights: [HighlightTarget] = []
 
-  fileprivate mutating func take(_ statement: Scenario.Statement) {
+  fileprivate mutating func apply(_ statement: Scenario.Statement) {
     switch statement {
     case .lesson(.show(let tabSelection)): self.tabSelection = tabSelection
     case .lesson(.focus(let replica)): self.replica = replica
     case .lesson(.big(let isOn)): isBig = isOn
-    case .lesson(.point(let pointer?)): pointers.append(pointer)
-    case .lesson(.point(nil)): pointers = []
+    case .lesson(.point(let target?)): highlights.append(target)
+    case .lesson(.point(nil)): highlights = []
     default: break
     }
   }
@@ -28,11 +28,11 @@ extension Scenario {
   /// What the lesson shows when it stops at a line, or after the last line at the end of the
   /// scenario.
   package func display(at stop: Int) -> LessonDisplay {
-    var stage = LessonDisplay()
-    for (place, line) in lines.enumerated().prefix(stop + 1) {
-      if place > 0, lines[place - 1].statement.isStop { stage.take(.lesson(.point(nil))) }
-      stage.take(line.statement)
+    var display = LessonDisplay()
+    for (index, line) in lines.enumerated().prefix(stop + 1) {
+      if index > 0, lines[index - 1].statement.isStop { display.apply(.lesson(.point(nil))) }
+      display.apply(line.statement)
     }
-    return stage
+    return display
   }
 }

@@ -27,28 +27,28 @@ package struct LessonOutline: Sendable {
     var player = ScenarioPlayer(scenario)
     try player.play()
     var stops: [Stop] = []
-    var (said, notes) = ([String](), [String]())
+    var (narration, notes) = ([String](), [String]())
     for (index, line) in scenario.lines.enumerated() {
       switch line.statement {
-      case .say(let text): said.append(text)
+      case .say(let text): narration.append(text)
       case .lesson(.presenterNote(let text)): notes.append(text)
-      case .stop(let text): said.append(text ?? "")
-      case .lesson(let line) where line.isStop: said.append(line.caption ?? "")
+      case .stop(let text): narration.append(text ?? "")
+      case .lesson(let line) where line.isStop: narration.append(line.caption ?? "")
       default: break
       }
       guard line.statement.isStop else { continue }
-      let asked = scenario.question(askedAt: index) ?? scenario.question(revealedAt: index)
+      let block = scenario.question(askedAt: index) ?? scenario.question(revealedAt: index)
       stops.append(
         Stop(
-          text: said.filter { !$0.isEmpty }.joined(separator: " "), notes: notes,
-          question: asked?.question, solution: player.solutions[index],
+          text: narration.filter { !$0.isEmpty }.joined(separator: " "), notes: notes,
+          question: block?.question, solution: player.solutions[index],
           assignment: scenario.assignment(at: index)))
-      (said, notes) = ([], [])
+      (narration, notes) = ([], [])
     }
-    if !said.isEmpty || !notes.isEmpty {
+    if !narration.isEmpty || !notes.isEmpty {
       stops.append(
         Stop(
-          text: said.joined(separator: " "), notes: notes, question: nil, solution: nil,
+          text: narration.joined(separator: " "), notes: notes, question: nil, solution: nil,
           assignment: nil))
     }
     self.stops = stops

@@ -46,7 +46,7 @@ extension Question {
 
   /// Returns whether a typed answer may start with this character, given how many request labels
   /// (A, B and so on) exist.
-  package func canBegin(with character: Character, letters: Int) -> Bool {
+  package func canBegin(with character: Character, requestLabelCount: Int) -> Bool {
     switch kind {
     case nil where hasLabels:
       character.isLowercase && choices.contains { $0.first == character && !$0.contains(" ") }
@@ -57,7 +57,8 @@ extension Question {
     case .number: character.isNumber || "nv".contains(character)
     case .replica, .replicas: character.isNumber || "Rrn{".contains(character)
     case .digest:
-      character == "n" || DigestLetters.index(of: String(character)).map { $0 < letters } == true
+      character == "n"
+        || DigestLetters.index(of: String(character)).map { $0 < requestLabelCount } == true
     case .proposals: character.isNumber || "{One".contains(character)
     case .rule, .word: character.isNumber || character.isLowercase
     }
@@ -70,14 +71,14 @@ extension Question {
   ///
   /// - Throws: A `LanguageError` that describes the expected input if the answer is of the wrong
   ///   kind.
-  package func guess(parsing text: String, in vocabulary: Vocabulary, acceptsPlace: Bool = false)
+  package func guess(parsing text: String, in vocabulary: Vocabulary, acceptsPosition: Bool = false)
     throws(LanguageError) -> StudentAnswer
   {
     let text: String = Typography.tidied(text).trimmed
     if let kind {
-      return .fact(try AnswerValue(parsing: Self.normalised(text, kind), as: kind, in: vocabulary))
+      return .value(try AnswerValue(parsing: Self.normalised(text, kind), as: kind, in: vocabulary))
     }
-    if hasLabels || acceptsPlace && !numbers.contains(text), let label = naturalNumber(text),
+    if hasLabels || acceptsPosition && !numbers.contains(text), let label = naturalNumber(text),
       choices.indices.contains(label - 1)
     {
       return .choice(label - 1)
@@ -85,16 +86,16 @@ extension Question {
     // A choice such as `seq 1, seq 2` may also be typed as `n = 1, n = 2`.
     let typed: String = text.lowercased()
     let spellings: [String] = [typed, typed.replacing("n = ", with: "seq ")]
-    if let place = choices.firstIndex(where: { spellings.contains($0.lowercased()) }) {
-      return .choice(place)
+    if let index = choices.firstIndex(where: { spellings.contains($0.lowercased()) }) {
+      return .choice(index)
     }
-    let matches: [Int] = choices.indices.filter { place in
-      Self.number(in: text).map { $0 == numbers[place] }
-        ?? spellings.contains(where: { choices[place].lowercased().hasPrefix($0) })
+    let matches: [Int] = choices.indices.filter { index in
+      Self.number(in: text).map { $0 == numbers[index] }
+        ?? spellings.contains(where: { choices[index].lowercased().hasPrefix($0) })
     }
     if matches.count == 1, !hasLabels { return .choice(matches[0]) }
     throw LanguageError(
-      line: 1, column: 1, problem: "\"\(text.visible)\" is not one of the choices",
+      line: 1, column: 1, problem: "\"\(text.escapingControls)\" is not one of the choices",
       expected: hasLabels
         ? "a number from 1 to \(choices.count)" : "one of " + listedChoices.joined(separator: " "))
   }

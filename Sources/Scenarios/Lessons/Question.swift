@@ -16,18 +16,20 @@ package struct Question: Hashable, Sendable {
 /// The correct answer to a question, with its explanation.
 package struct Solution: Hashable, Sendable {
   /// The zero-based indices of the correct choices.
-  package let right: [Int]
+  package let correctChoices: [Int]
   /// The value of the question's answer expression, if it has one.
-  package let fact: AnswerValue?
+  package let value: AnswerValue?
   /// The feedback for each choice, if any.
   package let remarks: [String?]
   package let reasons: [String]
 
   package init(
-    right: [Int] = [], fact: AnswerValue? = nil, remarks: [String?] = [],
+    correctChoices: [Int] = [], value: AnswerValue? = nil, remarks: [String?] = [],
     because reasons: [String] = []
   ) {
-    (self.right, self.fact, self.remarks, self.reasons) = (right, fact, remarks, reasons)
+    (self.correctChoices, self.value, self.remarks, self.reasons) = (
+      correctChoices, value, remarks, reasons
+    )
   }
 }
 
@@ -35,37 +37,38 @@ package struct Solution: Hashable, Sendable {
 package enum StudentAnswer: Hashable, Sendable {
   /// The zero-based index of the selected choice.
   case choice(Int)
-  case fact(AnswerValue)
+  case value(AnswerValue)
 }
 
 extension Question {
   /// Returns a student's answer as text.
   package func text(of guess: StudentAnswer) -> String {
     switch guess {
-    case .choice(let place): choices.indices.contains(place) ? choices[place] : "?"
-    case .fact(let fact): fact.text
+    case .choice(let index): choices.indices.contains(index) ? choices[index] : "?"
+    case .value(let value): value.text
     }
   }
 
   /// The right answer in words.
   package func answer(_ solution: Solution) -> String {
-    solution.right.isEmpty
-      ? solution.fact?.text ?? "" : solution.right.map { choices[$0] }.joined(separator: "; ")
+    solution.correctChoices.isEmpty
+      ? solution.value?.text ?? ""
+      : solution.correctChoices.map { choices[$0] }.joined(separator: "; ")
   }
 }
 
 extension Solution {
   package func isRight(_ guess: StudentAnswer) -> Bool {
     switch guess {
-    case .choice(let place): right.contains(place)
+    case .choice(let index): correctChoices.contains(index)
     // Typed answers are compared without regard to case.
-    case .fact(let given): given == fact || given.text.lowercased() == fact?.text.lowercased()
+    case .value(let given): given == value || given.text.lowercased() == value?.text.lowercased()
     }
   }
 
   /// Returns the feedback for the selected choice, if it has any.
   package func remark(on guess: StudentAnswer) -> String? {
-    guard case .choice(let place) = guess, remarks.indices.contains(place) else { return nil }
-    return remarks[place]
+    guard case .choice(let index) = guess, remarks.indices.contains(index) else { return nil }
+    return remarks[index]
   }
 }

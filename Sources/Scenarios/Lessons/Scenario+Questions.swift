@@ -8,9 +8,9 @@ extension Scenario {
   package struct QuestionBlock: Hashable, Sendable {
     package let question: Question
     /// The index of the `ask` line in the scenario.
-    package let ask: Int
+    package let askIndex: Int
     /// The index of the `reveal` line; nil if the answer is never revealed.
-    package let reveal: Int?
+    package let revealIndex: Int?
     let choices: [LessonLine.Choice]
     let answer: AnswerExpression?
     let causes: [LessonLine.Cause]
@@ -28,13 +28,13 @@ extension Scenario {
     var answer: AnswerExpression?
     var causes: [LessonLine.Cause] = []
     var reveal: Int?
-    search: for place in lines.indices where place > ask {
-      switch lines[place].statement {
+    search: for index in lines.indices where index > ask {
+      switch lines[index].statement {
       case .lesson(.choice(let choice)): choices.append(choice)
       case .lesson(.answer(let expression)): answer = expression
       case .lesson(.because(let cause)): causes.append(cause)
       case .lesson(.reveal):
-        reveal = place
+        reveal = index
         break search
       case .lesson(.ask): break search
       default: break
@@ -42,7 +42,8 @@ extension Scenario {
     }
     let kind = choices.isEmpty ? answer?.kind : nil
     return QuestionBlock(
-      question: Question(text, choices: choices.map(\.text), kind: kind), ask: ask, reveal: reveal,
+      question: Question(text, choices: choices.map(\.text), kind: kind), askIndex: ask,
+      revealIndex: reveal,
       choices: choices, answer: answer, causes: causes)
   }
 
@@ -52,8 +53,10 @@ extension Scenario {
     let ask = lines[..<reveal].lastIndex {
       if case .lesson(.ask) = $0.statement { true } else { false }
     }
-    guard let ask, let asked = question(askedAt: ask), asked.reveal == reveal else { return nil }
-    return asked
+    guard let ask, let block = question(askedAt: ask), block.revealIndex == reveal else {
+      return nil
+    }
+    return block
   }
 }
 
@@ -63,21 +66,21 @@ extension Scenario.QuestionBlock {
   /// - Throws: `CommandError` if the cluster contradicts the scenario, or if neither gives the
   ///   answer.
   package func solution(in world: World) throws(CommandError) -> Solution {
-    let fact = try answer?.value(in: world)
-    var right: [Int] = []
-    for (place, choice) in choices.enumerated() {
-      if try isRight(choice, fact, in: world) { right.append(place) }
+    let value = try answer?.value(in: world)
+    var correctChoices: [Int] = []
+    for (index, choice) in choices.enumerated() {
+      if try isRight(choice, value, in: world) { correctChoices.append(index) }
     }
-    if !choices.isEmpty, right.isEmpty {
+    if !choices.isEmpty, correctChoices.isEmpty {
       throw CommandError(
-        fact.map { "the simulation gives the answer \($0.text), but no choice matches it" }
+        value.map { "the simulation gives the answer \($0.text), but no choice matches it" }
           ?? "no choice is correct", help: "mark one with `choice \"…\" right`")
     }
-    guard fact != nil || !right.isEmpty else {
+    guard value != nil || !correctChoices.isEmpty else {
       throw CommandError("this question has no answer", help: "add a line such as `answer R1 view`")
     }
     return Solution(
-      right: right, fact: fact, remarks: choices.map(\.remark),
+      correctChoices: correctChoices, value: value, remarks: choices.map(\.remark),
       because: causes.flatMap { cause in
         switch cause {
         case .text(let text): [text]
@@ -87,20 +90,20 @@ extension Scenario.QuestionBlock {
   }
 
   private func isRight(
-    _ choice: LessonLine.Choice, _ fact: AnswerValue?, in world: World
+    _ choice: LessonLine.Choice, _ value: AnswerValue?, in world: World
   ) throws(CommandError) -> Bool {
-    if case .given(let condition) = choice.mark {
-      try world.resolve(condition)
+    if case .given(let condition) = choice.correctness {
+      try world.validate(condition)
       return world.holds(condition)
     }
-    let isMarked = choice.mark != nil
-    guard let fact else { return isMarked }
-    let said = try? AnswerValue(
-      parsing: choice.text, as: fact.kind, in: Vocabulary(world.configuration))
-    if isMarked, said != fact {
+    let isMarked = choice.correctness != nil
+    guard let value else { return isMarked }
+    let choiceValue = try? AnswerValue(
+      parsing: choice.text, as: value.kind, in: Vocabulary(world.configuration))
+    if isMarked, choiceValue != value {
       throw CommandError(
-        "the scenario marks \(choice.text) as correct, but the simulation gives \(fact.text)")
+        "the scenario marks \(choice.text) as correct, but the simulation gives \(value.text)")
     }
-    return said == fact
+    return choiceValue == value
   }
 }

@@ -9,24 +9,24 @@ internal import Simulation
 struct SessionTree {
   private struct Branch {
     let parent: Int?
-    let fork: Int
+    let forkStep: Int
     var name: String?
     var moves: [SubmittedSession.Move] = []
 
-    var end: Int { moves.last?.end ?? fork }
+    var end: Int { moves.last?.end ?? forkStep }
   }
 
   /// The branch and step reached after the lines applied so far.
   private(set) var position: Moment = Moment(branch: 0, step: 0)
   /// The branch and step at which each lesson stop was reached, keyed by stop number.
   private(set) var stops: [Int: Moment] = [:]
-  private var branches: [Branch] = [Branch(parent: nil, fork: 0, name: "main")]
-  private var indices: [String: Int] = ["main": 0]
+  private var branches: [Branch] = [Branch(parent: nil, forkStep: 0, name: "main")]
+  private var indicesByName: [String: Int] = ["main": 0]
   private let clientCount: Int
 
   init(clientCount: Int) { self.clientCount = clientCount }
 
-  mutating func take(_ entry: Session.Entry, line: Int) throws(LanguageError) {
+  mutating func apply(_ entry: Session.Entry, line: Int) throws(LanguageError) {
     switch entry {
     case .command(.step): append(.steps(1), line: line)
     case .command(let command):
@@ -36,7 +36,7 @@ struct SessionTree {
     case .reached(let stop): stops[stop] = position
     case .state, .check, .checksum, .heading: break
     case .time(let command):
-      guard take(command, line: line) else {
+      guard apply(command, line: line) else {
         throw LanguageError(
           line: line, column: 1, problem: "`\(command.text)` does not fit the saved session",
           expected: "a session as `save` writes it")
@@ -46,22 +46,22 @@ struct SessionTree {
 
   /// Applies a timeline command; returns false if its destination is invalid or cannot be found
   /// without simulating.
-  private mutating func take(_ command: TimeCommand, line: Int) -> Bool {
+  private mutating func apply(_ command: TimeCommand, line: Int) -> Bool {
     switch command {
     case .forward(let count):
-      let known: Int = min(count, branches[position.branch].end - position.step)
-      position = Moment(branch: position.branch, step: position.step + known)
-      if count > known { append(.steps(count - known), line: line) }
+      let existingSteps: Int = min(count, branches[position.branch].end - position.step)
+      position = Moment(branch: position.branch, step: position.step + existingSteps)
+      if count > existingSteps { append(.steps(count - existingSteps), line: line) }
     case .back(let count): return go(to: position.step - count, of: position.branch)
     case .goTo(let step, let name):
-      guard let branch = name.map({ indices[$0.lowercased()] }) ?? position.branch else {
+      guard let branch = name.map({ indicesByName[$0.lowercased()] }) ?? position.branch else {
         return false
       }
       return go(to: step ?? branches[branch].end, of: branch)
     case .name(let name):
-      if let old = branches[position.branch].name { indices[old] = nil }
+      if let old = branches[position.branch].name { indicesByName[old] = nil }
       branches[position.branch].name = name.lowercased()
-      indices[name.lowercased()] = position.branch
+      indicesByName[name.lowercased()] = position.branch
     case .note, .breakAt, .breakOff, .watch, .watchOff, .forget: break
     case .backFor, .backUntil, .next, .previous, .goToTime: return false
     }
@@ -77,7 +77,7 @@ struct SessionTree {
   private mutating func append(_ action: RecordedAction, line: Int) {
     var branch: Int = position.branch
     if position.step < branches[branch].end {
-      branches.append(Branch(parent: branch, fork: position.step))
+      branches.append(Branch(parent: branch, forkStep: position.step))
       branch = branches.count - 1
     }
     let count: Int = if case .steps(let count) = action { count } else { 1 }
@@ -92,20 +92,20 @@ struct SessionTree {
     guard start.step <= branches[position.branch].end,
       owner(of: start) == owner(of: Moment(branch: position.branch, step: start.step))
     else { return nil }
-    var stretches: [[SubmittedSession.Move]] = []
-    var (next, last): (Int?, Int) = (position.branch, .max)
-    while let index = next {
-      stretches.append(
-        branches[index].moves.compactMap { $0.part(after: start.step, upTo: last) })
-      (next, last) = (branches[index].parent, min(last, branches[index].fork))
+    var segments: [[SubmittedSession.Move]] = []
+    var (nextBranch, lastStep): (Int?, Int) = (position.branch, .max)
+    while let index = nextBranch {
+      segments.append(
+        branches[index].moves.compactMap { $0.part(after: start.step, upTo: lastStep) })
+      (nextBranch, lastStep) = (branches[index].parent, min(lastStep, branches[index].forkStep))
     }
-    return Array(stretches.reversed().joined())
+    return Array(segments.reversed().joined())
   }
 
   /// The branch on which a moment was first reached.
   private func owner(of moment: Moment) -> Int {
     var branch: Int = moment.branch
-    while let parent = branches[branch].parent, moment.step <= branches[branch].fork {
+    while let parent = branches[branch].parent, moment.step <= branches[branch].forkStep {
       branch = parent
     }
     return branch

@@ -14,8 +14,9 @@ package struct SubmittedSession: Sendable {
     /// The part of the move between two steps; nil if there is none.
     package func part(after first: Int, upTo last: Int) -> Move? {
       guard case .steps(let count) = action else { return first < end && end <= last ? self : nil }
-      let kept: Int = min(end, last) - max(end - count, first)
-      return kept > 0 ? Move(line: line, action: .steps(kept), end: min(end, last)) : nil
+      let stepsInRange: Int = min(end, last) - max(end - count, first)
+      return stepsInRange > 0
+        ? Move(line: line, action: .steps(stepsInRange), end: min(end, last)) : nil
     }
   }
 
@@ -53,7 +54,7 @@ package struct SubmittedSession: Sendable {
         }
         // Ignore a last line that may be truncated: `heal` could be the start of `heal R1>R2`.
         guard lines.hadLineEnding || entry.isComplete(as: line, in: vocabulary) else { break }
-        try tree.take(entry, line: lines.number)
+        try tree.apply(entry, line: lines.number)
       }
     } catch { problem = error }
     savedStep = tree.position.step

@@ -23,15 +23,15 @@ extension Scenario {
   ///
   /// If all replicas are correct and all rules are enabled, no replica acts on a sequence number
   /// below every low watermark, so those records can be discarded.
-  var needsMemory: Bool {
+  var needsPastRecords: Bool {
     let settings = configuration.settings
-    return !settings.rulesOff.isEmpty || !settings.cluster.hasRightSize
+    return !settings.rulesOff.isEmpty || !settings.cluster.hasEnoughReplicas
       || statements.contains { statement in
         switch statement {
-        case .command(let command): command.needsMemory
+        case .command(let command): command.needsPastRecords
         case .expect(let condition), .control(let condition), .time(.breakAt(let condition)):
-          condition.needsMemory
-        case .lesson(let line): line.needsMemory
+          condition.needsPastRecords
+        case .lesson(let line): line.needsPastRecords
         case .time, .say, .stop: false
         }
       }
@@ -40,7 +40,7 @@ extension Scenario {
 
 extension LessonLine {
   /// Whether the line may refer to old sequence numbers or requests.
-  fileprivate var needsMemory: Bool {
+  fileprivate var needsPastRecords: Bool {
     switch self {
     case .answer, .choice, .because, .point, .when, .until, .goal, .solution, .free, .task: true
     case .show, .focus, .big, .presenterNote, .ask, .reveal, .allow, .limit, .hint: false
@@ -49,10 +49,10 @@ extension LessonLine {
 }
 
 extension Command {
-  fileprivate var needsMemory: Bool {
+  fileprivate var needsPastRecords: Bool {
     switch self {
-    case .runUntil(let condition, _): condition.needsMemory
-    case .ifAny(let command), .among(_, let command): command.needsMemory
+    case .runUntil(let condition, _): condition.needsPastRecords
+    case .ifAny(let command), .among(_, let command): command.needsPastRecords
     case .step, .run, .deliver, .drop, .duplicate, .hold, .release, .each, .request, .load, .crash,
       .restart, .fire, .spreadTimers, .delay, .jitter, .holdLink, .cut, .lose, .duplicateLink,
       .heal, .partition, .timeout:
@@ -66,7 +66,7 @@ extension Command {
 
 extension Condition {
   /// Whether the condition asks about a specific sequence number, digest, request or sent message.
-  fileprivate var needsMemory: Bool {
+  fileprivate var needsPastRecords: Bool {
     switch self {
     case .phase, .accepted, .sent, .contains(_, _, .some, _), .executed(_, .some, _): true
     case .tentative, .rolledBack: true
@@ -74,9 +74,10 @@ extension Condition {
       .notYet, .nothingNew, .acceptedRule, .measure, .contains(_, _, nil, _), .timer, .violated,
       .idle, .time:
       false
-    case .disk(let inner): inner.needsMemory
-    case .not(let inner), .among(_, let inner): inner.needsMemory
-    case .and(let one, let other), .or(let one, let other): one.needsMemory || other.needsMemory
+    case .disk(let inner): inner.needsPastRecords
+    case .not(let inner), .among(_, let inner): inner.needsPastRecords
+    case .and(let left, let right), .or(let left, let right):
+      left.needsPastRecords || right.needsPastRecords
     }
   }
 }

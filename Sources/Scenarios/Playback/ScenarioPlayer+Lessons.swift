@@ -11,34 +11,36 @@ extension ScenarioPlayer {
     guard case .lesson(let lesson) = scenario.lines[index].statement else { return }
     switch lesson {
     // A highlighted target must exist at the next stop, so it is checked there.
-    case .point(_?), .show(.message(_?)): pointed.append(index)
-    case .point(nil): pointed = []
+    case .point(_?), .show(.message(_?)): pendingHighlights.append(index)
+    case .point(nil): pendingHighlights = []
     case .reveal:
       // A missing or unanswered question is reported by `lessonErrors` instead.
-      guard let asked = scenario.question(revealedAt: index) else { return }
+      guard let question = scenario.question(revealedAt: index) else { return }
       do throws(CommandError) {
-        solutions[index] = try asked.solution(in: history.world)
-        conclude(index, nil)
-      } catch { conclude(index, error.description) }
-    case .free, .task: attempt(index)
+        solutions[index] = try question.solution(in: history.world)
+        recordOutcome(index, nil)
+      } catch { recordOutcome(index, error.description) }
+    case .free, .task: checkSolution(index)
     default: break
     }
   }
 
   /// Checks, at a lesson stop, that every highlighted target exists.
-  mutating func checkPointers() {
-    for index in pointed {
+  mutating func checkHighlights() {
+    for index in pendingHighlights {
       switch scenario.lines[index].statement {
-      case .lesson(.point(let pointer?)): conclude(index, pointer.whyMissing(in: history.world))
+      case .lesson(.point(let target?)): recordOutcome(index, target.whyMissing(in: history.world))
       case .lesson(.show(.message(let message?))):
-        conclude(index, HighlightTarget.message(message).whyMissing(in: history.world))
+        recordOutcome(index, HighlightTarget.message(message).whyMissing(in: history.world))
       default: break
       }
     }
-    pointed = []
+    pendingHighlights = []
   }
 
-  private mutating func conclude(_ index: Int, _ failure: String?, because reasons: [String] = []) {
+  private mutating func recordOutcome(
+    _ index: Int, _ failure: String?, because reasons: [String] = []
+  ) {
     let line = scenario.lines[index]
     outcomes.append(
       Outcome(
@@ -47,42 +49,42 @@ extension ScenarioPlayer {
 
   /// Checks that the scenario's own solution meets the assignment's goals, on a copy of the history
   /// so that the lesson is unaffected.
-  private mutating func attempt(_ index: Int) {
+  private mutating func checkSolution(_ index: Int) {
     guard let assignment = scenario.assignment(at: index) else { return }
     if let problem = assignment.impossibleCondition(in: history.world) {
-      return conclude(index, problem)
+      return recordOutcome(index, problem)
     }
     guard !assignment.goals.isEmpty else { return }
     var trial = history
     var attempt = Attempt(assignment, from: trial)
-    if let known = assignment.goals.indices.first(where: {
-      !assignment.goals[$0].isKept && attempt.decided[$0] != nil
+    if let alreadyMet = assignment.goals.indices.first(where: {
+      !assignment.goals[$0].isKept && attempt.goalSteps[$0] != nil
     }) {
-      let goal = assignment.goals[known].condition.text
-      return conclude(index, "`\(goal)` is already true at the start")
+      let goal = assignment.goals[alreadyMet].condition.text
+      return recordOutcome(index, "`\(goal)` is already true at the start")
     }
     for command in assignment.solution {
       do throws(CommandError) {
         try trial.perform(command)
       } catch {
-        return conclude(index, "the solution fails at `\(command.text)`: \(error.description)")
+        return recordOutcome(index, "the solution fails at `\(command.text)`: \(error.description)")
       }
     }
     attempt.follow(trial)
     attempt.wait(in: &trial)
     if let breach = attempt.breach {
-      return conclude(index, "the solution breaks the rules of the task: \(breach.text)")
+      return recordOutcome(index, "the solution breaks the rules of the task: \(breach.text)")
     }
-    guard let missed = assignment.goals.indices.first(where: { !attempt.isReached($0) }) else {
-      return conclude(index, nil)
+    guard let missedGoal = assignment.goals.indices.first(where: { !attempt.isReached($0) }) else {
+      return recordOutcome(index, nil)
     }
-    let condition = assignment.goals[missed].condition
-    let told =
+    let condition = assignment.goals[missedGoal].condition
+    let failure =
       assignment.solution.isEmpty
       ? "waiting does not make `\(condition.text)` true; add `solution` lines with commands that do"
       : "the solution does not make `\(condition.text)` true"
-    conclude(
-      index, told,
+    recordOutcome(
+      index, failure,
       because: trial.world.formatter.whyNot(condition, in: trial.world))
   }
 }

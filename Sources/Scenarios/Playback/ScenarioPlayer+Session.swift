@@ -6,29 +6,29 @@ internal import Simulation
 extension ScenarioPlayer {
   /// Replays a session; each of its checks counts as an expectation.
   mutating func play(
-    _ session: Session, _ tell: (Scenario.Line, [TraceEvent]) -> Void
+    _ session: Session, _ onEvents: (Scenario.Line, [TraceEvent]) -> Void
   ) throws(LanguageError) {
-    var played: Scenario = scenario
-    played.configuration = history.world.configuration
-    if withRules {
+    var scenarioToReplay: Scenario = scenario
+    scenarioToReplay.configuration = history.world.configuration
+    if isControlRun {
       // A control run keeps every rule enabled and may differ from the saved run, so drop `rule`
       // commands and checks.
-      played.session?.lines.removeAll {
+      scenarioToReplay.session?.lines.removeAll {
         if case .command(.rule) = $0.entry { true } else { $0.entry.checkedStep != nil }
       }
     }
-    var replay: SessionReplay = SessionReplay(played, plan: plan, limit: history.limit)
+    var replay: SessionReplay = SessionReplay(scenarioToReplay, plan: plan, limit: history.limit)
     defer {
       history = replay.history
-      if !withRules { report = ReplayReport(replay, of: session, isPartial: false) }
+      if !isControlRun { report = ReplayReport(replay, of: session, isPartial: false) }
     }
-    while !replay.isFinished { try playNextLine(of: &replay, tell) }
+    while !replay.isFinished { try playNextLine(of: &replay, onEvents) }
   }
 
   private mutating func playNextLine(
-    of replay: inout SessionReplay, _ tell: (Scenario.Line, [TraceEvent]) -> Void
+    of replay: inout SessionReplay, _ onEvents: (Scenario.Line, [TraceEvent]) -> Void
   ) throws(LanguageError) {
-    let before: Int = replay.history.stepCount
+    let stepsBefore: Int = replay.history.stepCount
     var steps: Int = .max
     var failure: SessionReplay.Failure?
     do throws(SessionReplay.Failure) { try replay.advance(for: &steps) } catch { failure = error }
@@ -48,56 +48,58 @@ extension ScenarioPlayer {
       return
     case .reached, .checksum, .heading: return
     }
-    tell(line, [])
-    replay.history.visitSteps(addedSince: before) { tell(line, $0) }
-    if case .refused(let refusal) = failure { try refuse(refusal, line) }
+    onEvents(line, [])
+    replay.history.visitSteps(addedSince: stepsBefore) { onEvents(line, $0) }
+    if case .refused(let rejection) = failure { try handleRejection(rejection, line) }
   }
 
   /// Runs a timeline command and reports the events of any new steps.
   ///
   /// Replayed steps were already reported when they first ran.
   mutating func play(
-    _ command: TimeCommand, _ line: Scenario.Line, _ tell: (Scenario.Line, [TraceEvent]) -> Void
+    _ command: TimeCommand, _ line: Scenario.Line, _ onEvents: (Scenario.Line, [TraceEvent]) -> Void
   ) throws(LanguageError) {
-    tell(line, [])
-    var refusal: CommandError?
+    onEvents(line, [])
+    var rejection: CommandError?
     do throws(CommandError) {
       if case .forward(let count) = command {
-        for _ in 0..<count { try advance(line, tell) }
+        for _ in 0..<count { try advance(line, onEvents) }
       } else {
-        let before = history.stepCount
-        defer { history.visitSteps(addedSince: before) { tell(line, $0) } }
+        let stepsBefore = history.stepCount
+        defer { history.visitSteps(addedSince: stepsBefore) { onEvents(line, $0) } }
         try history.perform(command)
       }
     } catch {
-      refusal = error
+      rejection = error
     }
-    if let refusal { try refuse(refusal, line) }
+    if let rejection { try handleRejection(rejection, line) }
   }
 
   private mutating func advance(
-    _ line: Scenario.Line, _ tell: (Scenario.Line, [TraceEvent]) -> Void
+    _ line: Scenario.Line, _ onEvents: (Scenario.Line, [TraceEvent]) -> Void
   ) throws(CommandError) {
-    let before = history.stepCount
+    let stepsBefore = history.stepCount
     let traceEvents = try history.advance()
-    if history.stepCount > before || !history.keepsPast { tell(line, traceEvents) }
+    if history.stepCount > stepsBefore || !history.keepsPast { onEvents(line, traceEvents) }
   }
 
   /// Throws a rejected command as a scenario error, or records it as skipped in a control run.
   ///
   /// After an unmet `run until`, later commands cannot be expected to apply, so a rejection is only
   /// recorded as another failure.
-  mutating func refuse(_ refusal: CommandError, _ line: Scenario.Line) throws(LanguageError) {
+  mutating func handleRejection(_ rejection: CommandError, _ line: Scenario.Line)
+    throws(LanguageError)
+  {
     let text = line.statement.text
-    guard withRules else {
-      if hasMissed {
-        outcomes.append(Outcome(line: line.number, text: text, failure: refusal.description))
+    guard isControlRun else {
+      if hasUnmetRunUntil {
+        outcomes.append(Outcome(line: line.number, text: text, failure: rejection.description))
         return
       }
       throw LanguageError(
-        line: line.number, column: 1, problem: "`\(text)`: \(refusal.description)")
+        line: line.number, column: 1, problem: "`\(text)`: \(rejection.description)")
     }
-    skipped.append(Outcome(line: line.number, text: text, failure: refusal.description))
+    skipped.append(Outcome(line: line.number, text: text, failure: rejection.description))
   }
 }
 

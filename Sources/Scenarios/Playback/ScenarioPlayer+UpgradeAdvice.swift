@@ -11,18 +11,18 @@ extension ScenarioPlayer {
   package func upgradeAdvice() -> [String] {
     guard scenario.session == nil else { return [] }
     let original: Edit = Edit(scenario: scenario)
-    let partitioned: Edit? = original.namingClients
+    let partitioned: Edit? = original.withExplicitPartitionClients
     let forFirstRelease: [Edit?] = [
       original.withoutReconnect, partitioned, partitioned?.withoutReconnect,
       (partitioned?.withoutReconnect ?? partitioned ?? original.withoutReconnect ?? original)
-        .following(.first),
+        .compatible(with: .first),
     ]
     let edits: [Edit?] =
-      [original.following(.third), original.following(.second)]
+      [original.compatible(with: .third), original.compatible(with: .second)]
       + (scenario.configuration.settings.existedInFirstRelease ? forFirstRelease : [])
     for case let edit? in edits {
       var player: ScenarioPlayer = ScenarioPlayer(
-        edit.scenario, withRules: withRules, limit: history.limit, keepingPast: false)
+        edit.scenario, isControlRun: isControlRun, limit: history.limit, keepingPast: false)
       if (try? player.play()) != nil, player.passed {
         return [
           "the scenario may have been written for an earlier release; it passes with this change:"
@@ -45,20 +45,20 @@ private struct Edit {
     else { return nil }
     var edit: Edit = self
     edit.scenario.configuration.settings.rulesOff.insert(.reconnect)
-    let names: [String] = edit.scenario.configuration.settings.takenAway.map(\.name)
+    let names: [String] = edit.scenario.configuration.settings.rulesDisabledByUser.map(\.name)
     edit.instructions.append(
       "in the `world` line, write `without=\(names.joined(separator: ","))`")
     return edit
   }
 
-  func following(_ release: Release) -> Edit? {
+  func compatible(with release: Release) -> Edit? {
     var edit: Edit = self
     edit.scenario.configuration.settings.compatibility = release
     edit.instructions.append("in the `world` line, add `compat=\(release.rawValue)`")
     return edit.scenario.configuration.problem == nil ? edit : nil
   }
 
-  var namingClients: Edit? {
+  var withExplicitPartitionClients: Edit? {
     var edit: Edit = self
     for (index, line) in scenario.lines.enumerated() {
       guard case .command(let command) = line.statement else { continue }

@@ -16,13 +16,13 @@ package struct ScenarioPlayer: Sendable {
   /// The correct answer to each question, keyed by the index of its `reveal` line.
   package internal(set) var solutions: [Int: Solution] = [:]
   /// The indices of the `point` and `show message` lines to check at the lesson's next stop.
-  var pointed: [Int] = []
+  var pendingHighlights: [Int] = []
   /// Whether this is a control run: the same scenario with every rule enabled.
-  package let withRules: Bool
+  package let isControlRun: Bool
   /// The commands that a control run skipped because the simulation rejected them.
   package internal(set) var skipped: [Outcome] = []
   /// Whether the condition of an earlier `run until` never became true.
-  var hasMissed = false
+  var hasUnmetRunUntil = false
   /// How the session is replayed, if there is one.
   let plan: SessionReplay.Plan
   package internal(set) var report: ReplayReport = ReplayReport()
@@ -54,17 +54,19 @@ package struct ScenarioPlayer: Sendable {
   /// If `keepsPast` is false and the scenario needs no history, memory use stays flat and `limit`
   /// does not apply.
   package init(
-    _ scenario: Scenario, withRules: Bool = false, limit: Int = History.ordinaryLimit,
+    _ scenario: Scenario, isControlRun: Bool = false, limit: Int = History.defaultLimit,
     keepingPast keepsPast: Bool = true
   ) {
     self.scenario = scenario
-    self.withRules = withRules
+    self.isControlRun = isControlRun
     var configuration = scenario.configuration
-    if withRules {
+    if isControlRun {
       configuration.settings.rulesOff = Settings(of: configuration.settings.protocol).rulesOff
-      if !configuration.settings.cluster.hasRightSize { configuration.settings.cluster = .four }
+      if !configuration.settings.cluster.hasEnoughReplicas {
+        configuration.settings.cluster = .four
+      }
     }
-    plan = withRules ? SessionReplay.Plan() : SessionLoader.plan(for: scenario, limit: limit)
+    plan = isControlRun ? SessionReplay.Plan() : SessionLoader.plan(for: scenario, limit: limit)
     plan.apply(to: &configuration.settings)
     mirrors = scenario.otherProtocols.map { MirroredSimulation(of: $0, beside: configuration) }
     if keepsPast || scenario.needsHistory {
@@ -72,7 +74,7 @@ package struct ScenarioPlayer: Sendable {
     } else {
       history = History(
         withoutPast: configuration,
-        observing: scenario.needsMemory ? .everything : .everything.subtracting(.memory))
+        observing: scenario.needsPastRecords ? .everything : .everything.subtracting(.memory))
     }
   }
 
@@ -85,41 +87,41 @@ package struct ScenarioPlayer: Sendable {
   /// - Throws: `LanguageError`, with the line, if the simulation rejects a command. An unmet
   ///   expectation is recorded as an outcome and is not thrown.
   package mutating func play(
-    tell: (Scenario.Line, [TraceEvent]) -> Void = { _, _ in }
+    onEvents: (Scenario.Line, [TraceEvent]) -> Void = { _, _ in }
   ) throws(LanguageError) {
-    if let session = scenario.session { return try play(session, tell) }
+    if let session = scenario.session { return try play(session, onEvents) }
     for (index, line) in scenario.lines.enumerated() {
-      if line.statement.isStop, !withRules { checkPointers() }
+      if line.statement.isStop, !isControlRun { checkHighlights() }
       switch line.statement {
-      case .say, .stop: tell(line, [])
+      case .say, .stop: onEvents(line, [])
       case .lesson:
-        if !withRules { checkLessonLine(index) }
-        tell(line, [])
+        if !isControlRun { checkLessonLine(index) }
+        onEvents(line, [])
       case .expect(let condition):
-        check(condition, line, unless: withRules)
-        tell(line, [])
+        check(condition, line, unless: isControlRun)
+        onEvents(line, [])
       case .control(let condition):
-        check(condition, line, unless: !withRules)
-        tell(line, [])
-      case .time(let command): try play(command, line, tell)
-      case .command(.rule) where withRules: tell(line, [])
-      case .command(let command) where withRules: playControl(command, line, tell)
+        check(condition, line, unless: !isControlRun)
+        onEvents(line, [])
+      case .time(let command): try play(command, line, onEvents)
+      case .command(.rule) where isControlRun: onEvents(line, [])
+      case .command(let command) where isControlRun: playControl(command, line, onEvents)
       case .command(.runUntil(let condition, let limit)):
         do throws(CommandError) {
-          try history.perform(.runUntil(condition, within: limit)) { tell(line, $0) }
+          try history.perform(.runUntil(condition, within: limit)) { onEvents(line, $0) }
           outcomes.append(Outcome(line: line.number, text: line.statement.text, failure: nil))
         } catch {
           outcomes.append(
             Outcome(
               line: line.number, text: line.statement.text, failure: error.description,
               because: whyNot(condition)))
-          hasMissed = true
+          hasUnmetRunUntil = true
         }
       case .command(let command):
         do throws(CommandError) {
-          try history.perform(command) { tell(line, $0) }
+          try history.perform(command) { onEvents(line, $0) }
         } catch {
-          try refuse(error, line)
+          try handleRejection(error, line)
         }
       }
     }
@@ -132,10 +134,10 @@ package struct ScenarioPlayer: Sendable {
   /// Runs a command in a control run, skipping it if rejected: the event or message that it expects
   /// may never occur there.
   private mutating func playControl(
-    _ command: Command, _ line: Scenario.Line, _ tell: (Scenario.Line, [TraceEvent]) -> Void
+    _ command: Command, _ line: Scenario.Line, _ onEvents: (Scenario.Line, [TraceEvent]) -> Void
   ) {
     do throws(CommandError) {
-      try history.perform(command) { tell(line, $0) }
+      try history.perform(command) { onEvents(line, $0) }
     } catch {
       skipped.append(
         Outcome(line: line.number, text: line.statement.text, failure: error.description))
@@ -146,12 +148,12 @@ package struct ScenarioPlayer: Sendable {
   ///
   /// A skipped expectation is still validated, except in a control run.
   private mutating func check(
-    _ condition: Condition, _ line: Scenario.Line, unless isIdle: Bool
+    _ condition: Condition, _ line: Scenario.Line, unless isSkipped: Bool
   ) {
-    if isIdle, withRules { return }
+    if isSkipped, isControlRun { return }
     do throws(CommandError) {
-      try history.world.resolve(condition)
-      if isIdle { return }
+      try history.world.validate(condition)
+      if isSkipped { return }
       outcomes.append(
         Outcome(
           line: line.number, text: line.statement.text,
@@ -171,7 +173,7 @@ package struct ScenarioPlayer: Sendable {
   private mutating func check(_ condition: Condition, _ line: Scenario.Line, in index: Int) {
     mirrors[index].follow(history)
     let world = mirrors[index].world
-    guard (try? world.resolve(condition)) != nil, !world.meets(expectation: condition) else {
+    guard (try? world.validate(condition)) != nil, !world.meets(expectation: condition) else {
       return
     }
     outcomes.append(

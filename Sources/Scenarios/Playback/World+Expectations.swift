@@ -19,11 +19,11 @@ extension World {
     switch condition {
     case .refused(_, .allCorrect):
       return !correct.isEmpty
-        && correct.allSatisfy { meets(expectation: condition.about($0)) }
+        && correct.allSatisfy { meets(expectation: condition.applied(to: $0)) }
     case .refused(let rule, let scope):
       return formerlyRefusing.contains(rule) && holds(.nothingNew(rule, scope))
-    case .and(let one, let other): return meets(expectation: one) && meets(expectation: other)
-    case .or(let one, let other): return meets(expectation: one) || meets(expectation: other)
+    case .and(let left, let right): return meets(expectation: left) && meets(expectation: right)
+    case .or(let left, let right): return meets(expectation: left) || meets(expectation: right)
     default: return false
     }
   }

@@ -9,8 +9,10 @@ extension Command {
   /// The command as a session stores it, in a cluster with this many clients.
   func encodedForSession(clients count: Int) -> Command {
     guard case .partition(let groups) = self else { return self }
-    let free = Self.clients(count).filter { client in !groups.contains { $0.contains(client) } }
-    return .partition(groups.map { $0 + free })
+    let unassignedClients = Self.clients(count).filter { client in
+      !groups.contains { $0.contains(client) }
+    }
+    return .partition(groups.map { $0 + unassignedClients })
   }
 
   /// The command that this line of a session stands for.

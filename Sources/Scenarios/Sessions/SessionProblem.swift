@@ -15,7 +15,7 @@ package struct SessionProblem: Error, Sendable, CustomStringConvertible {
   /// Advice on how to fix the problem, if there is any.
   package let help: String?
   /// The first line that cannot be loaded; all earlier lines can.
-  package let upTo: Int
+  package let firstUnloadableLine: Int
   /// The part of the file that was loaded; nil if even the scenario could not be parsed.
   package internal(set) var loaded: SessionReader.Loaded?
 
@@ -30,9 +30,9 @@ package struct SessionProblem: Error, Sendable, CustomStringConvertible {
     if loaded.history.stepCount == 0 {
       return text + ". Only the scenario can be loaded, without its session"
     }
-    let place = upTo == line ? "this line" : "line \(upTo)"
-    let count = "\(upTo - 1) lines, up to step \(loaded.history.step)"
-    return text + ". Everything before \(place) can be loaded (\(count))"
+    let location = firstUnloadableLine == line ? "this line" : "line \(firstUnloadableLine)"
+    let count = "\(firstUnloadableLine - 1) lines, up to step \(loaded.history.step)"
+    return text + ". Everything before \(location) can be loaded (\(count))"
   }
 }
 
@@ -45,7 +45,8 @@ extension SessionProblem {
     var advice: [String?] = [session.damage(isPartial: isPartial)]
     var end: Int = line.number
     switch failure {
-    case .refused(let refusal): advice.insert(refusal.help.isEmpty ? nil : refusal.help, at: 0)
+    case .refused(let rejection):
+      advice.insert(rejection.help.isEmpty ? nil : rejection.help, at: 0)
     case .missingStop: break
     case .wrongStep, .differs:
       let word: Substring = line.entry.text.prefix { $0 != " " }
@@ -55,14 +56,14 @@ extension SessionProblem {
     let help: String = advice.compactMap { $0 }.joined(separator: "; ")
     self.init(
       line: line.number, column: nil, step: replay.history.step, problem: failure.text(in: replay),
-      help: help.isEmpty ? nil : help, upTo: end)
+      help: help.isEmpty ? nil : help, firstUnloadableLine: end)
   }
 }
 
 extension SessionReplay.Failure {
   func text(in replay: SessionReplay) -> String {
     switch self {
-    case .refused(let refusal): "`\(replay.line.entry.text)`: \(refusal.reason)"
+    case .refused(let rejection): "`\(replay.line.entry.text)`: \(rejection.reason)"
     case .wrongStep(let saved):
       "the replay is at step \(replay.history.step), but the saved run was at step \(saved)"
     case .differs(let difference): difference.text

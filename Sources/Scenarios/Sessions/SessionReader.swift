@@ -18,7 +18,7 @@ package struct SessionReader: Sendable {
     /// The scenario, including the lines of its session that were replayed.
     package internal(set) var scenario: Scenario
     package internal(set) var history: History
-    package internal(set) var reached: [ReachedStop] = []
+    package internal(set) var reachedStops: [ReachedStop] = []
     /// How many lines of the session were played.
     package internal(set) var linesPlayed = 0
     /// Whether the text had comments, which are lost if the session is saved again.
@@ -35,8 +35,8 @@ package struct SessionReader: Sendable {
   /// The custom protocol's node type that replays the session; nil for a built-in protocol.
   private let nodeType: (any Node.Type)?
   /// The line number before which reading of the session stops.
-  private let end: Int
-  private var page = ScenarioParser(advice: LanguageError.advice)
+  private let endLine: Int
+  private var parser = ScenarioParser(advice: LanguageError.advice)
   /// Replays the session, once it has been parsed.
   private var loader: SessionLoader?
   /// The error to throw once the lines before it have been replayed.
@@ -48,29 +48,30 @@ package struct SessionReader: Sendable {
   ///
   /// - Throws: `SessionProblem`, which includes the part that could be loaded.
   package static func read(
-    _ text: String, limit: Int = History.ordinaryLimit, upTo line: Int? = nil,
-    playedBy guest: (any Node.Type)? = nil
+    _ text: String, limit: Int = History.defaultLimit, upTo line: Int? = nil,
+    playedBy nodeType: (any Node.Type)? = nil
   ) throws(SessionProblem) -> Loaded {
-    var reader = SessionReader(text, limit: limit, upTo: line, playedBy: guest)
+    var reader = SessionReader(text, limit: limit, upTo: line, playedBy: nodeType)
     while !(try reader.proceed(for: .max)) {}
     return reader.loaded
   }
 
   /// A reader that has read nothing yet.
   package init(
-    _ text: String, limit: Int = History.ordinaryLimit, upTo line: Int? = nil,
-    playedBy guest: (any Node.Type)? = nil
+    _ text: String, limit: Int = History.defaultLimit, upTo line: Int? = nil,
+    playedBy nodeType: (any Node.Type)? = nil
   ) {
     self.limit = limit
-    self.nodeType = guest
-    end = line ?? .max
+    self.nodeType = nodeType
+    endLine = line ?? .max
     lines = TextLines(text)
-    lineCount = min(text.utf8.count { $0 == 0x0A } + 1, end - 1)
+    lineCount = min(text.utf8.count { $0 == 0x0A } + 1, endLine - 1)
   }
 
   /// The history rebuilt so far.
   package var history: History {
-    loader?.replay.history ?? History(page.scenario.configuration, limit: limit, playedBy: nodeType)
+    loader?.replay.history
+      ?? History(parser.scenario.configuration, limit: limit, playedBy: nodeType)
   }
 
   /// The line that is being parsed or replayed.
@@ -82,11 +83,11 @@ package struct SessionReader: Sendable {
   /// The result, once ``proceed(for:)`` has returned true.
   package var loaded: Loaded {
     var loaded: Loaded = Loaded(
-      scenario: page.scenario, history: history, hasComments: page.hasComments)
+      scenario: parser.scenario, history: history, hasComments: parser.hasComments)
     guard let loader else { return loaded }
     loaded.scenario = loader.scenario
     loaded.scenario.configuration = loaded.history.world.configuration
-    loaded.reached = loader.replay.reached
+    loaded.reachedStops = loader.replay.reachedStops
     loaded.linesPlayed = loader.replay.position
     loaded.report = loader.report
     if let ignored = loader.scenario.session?.ignoredLine {
@@ -104,7 +105,8 @@ package struct SessionReader: Sendable {
     if loader == nil {
       guard try parse(for: &steps) else { return false }
       let isPartial: Bool = problem != nil || isCutShort
-      loader = SessionLoader(page.scenario, limit: limit, isPartial: isPartial, playedBy: nodeType)
+      loader = SessionLoader(
+        parser.scenario, limit: limit, isPartial: isPartial, playedBy: nodeType)
     }
     do throws(SessionProblem) {
       if try loader?.proceed(for: &steps) == false { return false }
@@ -112,8 +114,8 @@ package struct SessionReader: Sendable {
       // Replay the loadable lines again from the start, because the failed line may have partly
       // run.
       problem = error
-      var scenario: Scenario = page.scenario
-      scenario.session?.lines.removeAll { $0.number >= error.upTo }
+      var scenario: Scenario = parser.scenario
+      scenario.session?.lines.removeAll { $0.number >= error.firstUnloadableLine }
       loader = SessionLoader(scenario, limit: limit, isPartial: true, playedBy: nodeType)
       return false
     }
@@ -131,26 +133,26 @@ package struct SessionReader: Sendable {
       guard count > 0 else { return false }
       count -= 1
       let line: String? = lines.next()
-      isCutShort = lines.number >= end && line.map(isInSession) == true
+      isCutShort = lines.number >= endLine && line.map(isInSession) == true
       if isCutShort { break }
       do throws(LanguageError) {
         guard let line else {
-          _ = try page.finish()
+          _ = try parser.finish()
           break
         }
-        try page.read(line, number: lines.number, hasEnding: lines.hadLineEnding)
+        try parser.read(line, number: lines.number, hasEnding: lines.hadLineEnding)
       } catch {
-        let found: SessionProblem = SessionProblem(
+        let parseProblem: SessionProblem = SessionProblem(
           line: error.line, column: error.column, problem: error.message, help: nil,
-          upTo: error.line)
-        guard let line, isInSession(line) else { throw found }
-        problem = found
+          firstUnloadableLine: error.line)
+        guard let line, isInSession(line) else { throw parseProblem }
+        problem = parseProblem
       }
     }
     return true
   }
 
   private func isInSession(_ line: String) -> Bool {
-    page.scenario.session != nil || ScenarioParser.isHeading(line)
+    parser.scenario.session != nil || ScenarioParser.isHeading(line)
   }
 }

@@ -7,13 +7,13 @@ internal import Simulation
 /// Each method keeps `cursor` at the position that a ``SessionReader`` reaches by replaying the
 /// lines so far.
 extension SessionWriter {
-  private mutating func tell(_ command: TimeCommand) { lines.append(command.text) }
+  private mutating func write(_ command: TimeCommand) { lines.append(command.text) }
 
   mutating func go(to target: Cursor) {
-    guard target != place else { return }
+    guard target != cursor else { return }
     let name = branches.first { $0.id == target.branch }?.name
-    tell(.goTo(step: target.step, branch: target.branch == place.branch ? nil : name))
-    place = target
+    write(.goTo(step: target.step, branch: target.branch == cursor.branch ? nil : name))
+    cursor = target
   }
 
   // MARK: Branches
@@ -25,22 +25,22 @@ extension SessionWriter {
     }
     if isSame { return }
     let kept = Set(history.branches.map(\.id))
-    let gone = branches.filter { !kept.contains($0.id) }
-    if gone.isEmpty { return }
-    if !kept.contains(place.branch) { go(to: Cursor(branch: 0, step: 0)) }
-    for branch in gone {
-      if let parent = branch.parent, kept.contains(parent) { tell(.forget(branch.name)) }
+    let deleted = branches.filter { !kept.contains($0.id) }
+    if deleted.isEmpty { return }
+    if !kept.contains(cursor.branch) { go(to: Cursor(branch: 0, step: 0)) }
+    for branch in deleted {
+      if let parent = branch.parent, kept.contains(parent) { write(.forget(branch.name)) }
     }
     branches.removeAll { !kept.contains($0.id) }
-    stops.removeAll { !kept.contains($0.place.branch) }
+    stops.removeAll { !kept.contains($0.cursor.branch) }
   }
 
   /// Writes the new names of branches that were written earlier.
   mutating func writeBranchNames(_ history: History) {
-    var waiting = branches.indices.filter { branches[$0].name != history.branches[$0].name }
-    while let first = waiting.first {
-      if let free = waiting.firstIndex(where: { isFree(history.branches[$0].name, for: $0) }) {
-        let index = waiting.remove(at: free)
+    var toRename = branches.indices.filter { branches[$0].name != history.branches[$0].name }
+    while let first = toRename.first {
+      if let free = toRename.firstIndex(where: { isFree(history.branches[$0].name, for: $0) }) {
+        let index = toRename.remove(at: free)
         rename(index, to: history.branches[index].name)
       } else {
         // The renames form a cycle, so give one branch a temporary name to break the cycle.
@@ -61,10 +61,10 @@ extension SessionWriter {
   }
 
   private mutating func rename(_ index: Int, to name: String) {
-    if place.branch != branches[index].id {
+    if cursor.branch != branches[index].id {
       go(to: Cursor(branch: branches[index].id, step: branches[index].end))
     }
-    tell(.name(name))
+    write(.name(name))
     branches[index].name = name
   }
 
@@ -76,20 +76,20 @@ extension SessionWriter {
     guard isNew || branches[index].end < history.branches[index].end else { return }
     if isNew { open(index, history) }
     let branch = history.branches[index]
-    var told = branches[index].end
-    var checked: Int = isNew ? branch.fork : told
-    go(to: Cursor(branch: branch.id, step: told))
-    let first = (told / Self.interval + 1) * Self.interval
+    var writtenUpTo = branches[index].end
+    var checkedUpTo: Int = isNew ? branch.fork : writtenUpTo
+    go(to: Cursor(branch: branch.id, step: writtenUpTo))
+    let first = (writtenUpTo / Self.interval + 1) * Self.interval
     for step in Array(stride(from: first, to: branch.end, by: Self.interval)) + [branch.end] {
-      lines += history.recordedActions(of: index, after: told, upTo: step).map {
+      lines += history.recordedActions(of: index, after: writtenUpTo, upTo: step).map {
         $0.text(in: history)
       }
       lines.append(
-        Session.Entry.check(EventCheck((checked + 1)...step, of: index, in: history)).text)
-      (told, checked) = (step, step)
+        Session.Entry.check(EventCheck((checkedUpTo + 1)...step, of: index, in: history)).text)
+      (writtenUpTo, checkedUpTo) = (step, step)
     }
     branches[index].end = branch.end
-    place = Cursor(branch: branch.id, step: branch.end)
+    cursor = Cursor(branch: branch.id, step: branch.end)
   }
 
   /// Writes the first action of a new branch, which creates the branch at its fork, and then the
@@ -102,9 +102,9 @@ extension SessionWriter {
     lines += history.recordedActions(of: index, after: branch.fork, upTo: first).map {
       $0.text(in: history)
     }
-    tell(.name(branch.name))
+    write(.name(branch.name))
     branches.append(WrittenBranch(id: branch.id, parent: parent.id, name: branch.name, end: first))
-    place = Cursor(branch: branch.id, step: first)
+    cursor = Cursor(branch: branch.id, step: first)
   }
 
   // MARK: Notes, stops, breakpoints and watch expressions
@@ -115,40 +115,40 @@ extension SessionWriter {
     let id = branches[index].id
     for note in old where !new.contains(where: { $0.step == note.step }) {
       go(to: Cursor(branch: id, step: note.step))
-      tell(.note(""))
+      write(.note(""))
     }
     for note in new where !old.contains(note) {
       go(to: Cursor(branch: id, step: note.step))
-      tell(.note(note.text))
+      write(.note(note.text))
     }
     branches[index].notes = new
   }
 
   mutating func writeStops(_ new: [Stop]) {
-    var told = stops.count
+    var writtenCount = stops.count
     if !new.starts(with: stops) {
       lines.append(Session.Entry.reached(0).text)
-      told = 0
+      writtenCount = 0
     }
-    for stop in new[told...] {
-      go(to: stop.place)
+    for stop in new[writtenCount...] {
+      go(to: stop.cursor)
       lines.append(Session.Entry.reached(stop.number).text)
     }
     stops = new
   }
 
   /// Writes the commands that update the written list of breakpoints or watch expressions to `new`.
-  mutating func writeListChanges<Kept: Equatable>(
-    _ list: WritableKeyPath<Self, [Kept]>, now new: [Kept], _ add: (Kept) -> TimeCommand,
-    _ takeAway: (Kept?) -> TimeCommand
+  mutating func writeListChanges<Item: Equatable>(
+    _ list: WritableKeyPath<Self, [Item]>, now new: [Item], _ add: (Item) -> TimeCommand,
+    _ remove: (Item?) -> TimeCommand
   ) {
-    var known = self[keyPath: list]
-    if !new.starts(with: known.filter(new.contains)) {
-      tell(takeAway(nil))
-      known = []
+    var written = self[keyPath: list]
+    if !new.starts(with: written.filter(new.contains)) {
+      write(remove(nil))
+      written = []
     }
-    for one in known where !new.contains(one) { tell(takeAway(one)) }
-    for one in new where !known.contains(one) { tell(add(one)) }
+    for item in written where !new.contains(item) { write(remove(item)) }
+    for item in new where !written.contains(item) { write(add(item)) }
     self[keyPath: list] = new
   }
 }

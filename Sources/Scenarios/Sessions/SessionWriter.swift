@@ -41,13 +41,13 @@ package struct SessionWriter: Sendable {
 
   struct Stop: Hashable, Sendable {
     let number: Int
-    let place: Cursor
+    let cursor: Cursor
   }
 
   /// The branches written so far, which are the first branches of the history, in the same order.
   var branches = [WrittenBranch(id: 0, parent: nil, name: "main", end: 0)]
   /// The position that a ``SessionReader`` reaches by replaying the lines written so far.
-  var place = Cursor(branch: 0, step: 0)
+  var cursor = Cursor(branch: 0, step: 0)
   var breakpoints: [Condition] = []
   var watched: [WatchExpression] = []
   var stops: [Stop] = []
@@ -74,9 +74,9 @@ package struct SessionWriter: Sendable {
         id: branch.id, parent: branch.parent.map { history.branches[$0].id }, name: branch.name,
         end: branch.end, notes: branch.notes)
     }
-    place = Self.present(history)
+    cursor = Self.currentCursor(history)
     breakpoints = history.breakpoints
-    watched = history.watched
+    watched = history.watchExpressions
     stops = Self.stops(reached, history)
   }
 
@@ -90,8 +90,9 @@ package struct SessionWriter: Sendable {
     writeStops(Self.stops(reached, history))
     writeListChanges(
       \.breakpoints, now: history.breakpoints, TimeCommand.breakAt, TimeCommand.breakOff)
-    writeListChanges(\.watched, now: history.watched, TimeCommand.watch, TimeCommand.watchOff)
-    go(to: Self.present(history))
+    writeListChanges(
+      \.watched, now: history.watchExpressions, TimeCommand.watch, TimeCommand.watchOff)
+    go(to: Self.currentCursor(history))
     if lines.isEmpty { return [] }
     if let pendingHeading { lines.insert(pendingHeading.text, at: 0) }
     pendingHeading = nil
@@ -105,23 +106,23 @@ package struct SessionWriter: Sendable {
 
   /// Returns the text of a complete session file: the scenario, followed by the recorded history.
   package static func file(
-    _ page: Scenario, _ history: History, reached: [ReachedStop] = [], program: String
+    _ scenario: Scenario, _ history: History, reached: [ReachedStop] = [], program: String
   ) -> String {
     var writer = SessionWriter()
-    let beginning: String = writer.beginning(page, program: program)
+    let beginning: String = writer.beginning(scenario, program: program)
     return beginning + writer.lines(history, reached: reached).map { $0 + "\n" }.joined()
   }
 
   /// The start of a new file: the scenario, the `session` line and their checksum.
-  package mutating func beginning(_ page: Scenario, program: String) -> String {
-    var page = page
+  package mutating func beginning(_ scenario: Scenario, program: String) -> String {
+    var scenario = scenario
     let heading: Session.Heading = Session.Heading(
-      program: program, protocol: page.configuration.settings.protocol)
-    page.session = Session(heading: heading, number: 0)
-    return withChecksum(Array(TextLines(page.text))).map { $0 + "\n" }.joined()
+      program: program, protocol: scenario.configuration.settings.protocol)
+    scenario.session = Session(heading: heading, number: 0)
+    return withChecksum(Array(TextLines(scenario.text))).map { $0 + "\n" }.joined()
   }
 
-  static func present(_ history: History) -> Cursor {
+  static func currentCursor(_ history: History) -> Cursor {
     Cursor(branch: history.branches[history.branch].id, step: history.step)
   }
 
@@ -134,7 +135,7 @@ package struct SessionWriter: Sendable {
       else { return nil }
       return Stop(
         number: stop.number,
-        place: Cursor(branch: history.branches[moment.branch].id, step: moment.step))
+        cursor: Cursor(branch: history.branches[moment.branch].id, step: moment.step))
     }
   }
 }

@@ -23,36 +23,36 @@ package struct DisplayPreferences: Sendable {
   /// apply.
   package init(parsing text: String) {
     let names = PreferenceList.Names(
-      themes: Themes.all.map(\.name), paces: Speed.allCases.map(\.word),
+      themes: Themes.all.map(\.name), paces: Speed.allCases.map(\.label),
       actions: KeyMap.bindableActions)
     let list = PreferenceList(parsing: text, among: names)
     parseErrors = list.parseErrors
-    var given: [(key: Key, line: Int, column: Int)] = []
+    var boundKeys: [(key: Key, line: Int, column: Int)] = []
     for (line, preference) in list.entries {
       switch preference {
       case .theme(let name): theme = Themes.named(name)
       case .ascii(let isOn): ascii = isOn
       case .motion(let isOn): motion = isOn
       case .mouse(let isOn): mouse = isOn
-      case .pace(let word): pace = Speed.allCases.first { $0.word == word }
+      case .pace(let word): pace = Speed.allCases.first { $0.label == word }
       case .key(let word, let column, let action):
         do throws(LanguageError) {
           let key = try Self.key(word, line, column)
-          if let before = given.first(where: { $0.key == key }) {
+          if let earlierBinding = boundKeys.first(where: { $0.key == key }) {
             throw LanguageError(
               line: line, column: column,
-              problem: "\(key.label) is already bound on line \(before.line)",
+              problem: "\(key.label) is already bound on line \(earlierBinding.line)",
               expected: "another key")
           }
           keys.bind(key, to: action)
-          given.append((key, line, column))
+          boundKeys.append((key, line, column))
         } catch {
           parseErrors.append(error)
         }
       }
     }
     // Check for actions without a key only at the end, because a later line may bind them again.
-    for (key, line, column) in given { tellOrphans(of: key, line, column) }
+    for (key, line, column) in boundKeys { reportUnboundActions(of: key, line, column) }
     parseErrors.sort { ($0.line, $0.column) < ($1.line, $1.column) }
   }
 
@@ -61,17 +61,17 @@ package struct DisplayPreferences: Sendable {
       throw LanguageError(
         line: line, column: column,
         problem: "\"\(word.prefix(20))\" is not a key that can be bound",
-        expected: Key.own)
+        expected: Key.bindableKeysDescription)
     }
-    if let obstacle = key.obstacle {
-      throw LanguageError(line: line, column: column, problem: obstacle, expected: "another key")
+    if let reason = key.reservedReason {
+      throw LanguageError(line: line, column: column, problem: reason, expected: "another key")
     }
     return key
   }
 
   /// Records an error if rebinding `key` has left actions without any key, and suggests a line that
   /// fixes it.
-  private mutating func tellOrphans(of key: Key, _ line: Int, _ column: Int) {
+  private mutating func reportUnboundActions(of key: Key, _ line: Int, _ column: Int) {
     let names = keys.bindingsLeftWithoutKey(of: key).compactMap(\.name)
     guard let first = names.first else { return }
     let remedy = keys.freeKey(like: key).map { "a line such as `key \($0.label) \(first)`" }
@@ -85,12 +85,12 @@ package struct DisplayPreferences: Sendable {
 
 extension Model {
   /// Applies the user's display and input preferences.
-  package mutating func applyPreferences(_ wishes: DisplayPreferences) {
-    if let theme = wishes.theme { preferences.theme = theme }
-    preferences.followsTerminal = wishes.theme == nil
-    preferences.hasMotion = wishes.motion ?? true
-    preferences.hasMouse = wishes.mouse ?? true
-    preferences.speed = wishes.pace ?? .normal
-    preferences.keys = wishes.keys
+  package mutating func applyPreferences(_ requested: DisplayPreferences) {
+    if let theme = requested.theme { preferences.theme = theme }
+    preferences.followsTerminal = requested.theme == nil
+    preferences.hasMotion = requested.motion ?? true
+    preferences.hasMouse = requested.mouse ?? true
+    preferences.speed = requested.pace ?? .normal
+    preferences.keys = requested.keys
   }
 }

@@ -6,10 +6,10 @@ internal import PBFT
 /// The sections of the legend that depend on the protocol.
 extension LegendDrawing {
   /// The messages of the running protocol, each with its purpose.
-  var kindLetters: [(mark: Span, meaning: String)] {
+  var messageKindEntries: [(mark: Span, meaning: String)] {
     Message.Kind.all(under: settings).map { (kind: Message.Kind) in
-      let text: String = scene.cluster.counted(purpose(of: kind))
-      return (Span(kind.short, Style(Role(kind), .bold)), "\(kind.rawValue): \(text)")
+      let text: String = scene.cluster.replacingFormulas(in: purpose(of: kind))
+      return (Span(kind.abbreviation, Style(Role(kind), .bold)), "\(kind.rawValue): \(text)")
     }
   }
 
@@ -28,16 +28,16 @@ extension LegendDrawing {
       + (settings.executesTentatively ? ", or 2f + 1 if some are tentative" : "")
   }
 
-  var letters: [(mark: Span, meaning: String)] {
-    let known: ReplicationProtocol = settings.protocol
+  var notationEntries: [(mark: Span, meaning: String)] {
+    let replicationProtocol: ReplicationProtocol = settings.protocol
     let view: (mark: Span, meaning: String) =
-      known.hasBallots
+      replicationProtocol.hasBallots
       ? (Span.symbol(word: "b1.2"), "ballot 1.2: round 1, owned by R2")
       : (
         Span.symbol(word: "v0"),
         "view 0, whose primary is R0 (R1 is the primary of view 1, and so on)"
       )
-    let size: String = known.toleratesOnlyCrashes ? "2f + 1" : "3f + 1"
+    let size: String = replicationProtocol.toleratesOnlyCrashes ? "2f + 1" : "3f + 1"
     let requests: [(mark: Span, meaning: String)] = [
       view, (Span.symbol(word: "seq 3"), "sequence number 3"),
       (
@@ -69,13 +69,13 @@ extension LegendDrawing {
       ),
     ]
     let epochs: [(mark: Span, meaning: String)] =
-      known.hasReconfiguration
+      replicationProtocol.hasReconfiguration
       ? [(Span.symbol(word: "e1"), "epoch 1; an epoch is the period between two reconfigurations")]
       : []
-    return requests + voteLetters + general + epochs
+    return requests + voteEntries + general + epochs
   }
 
-  private var voteLetters: [(mark: Span, meaning: String)] {
+  private var voteEntries: [(mark: Span, meaning: String)] {
     guard settings.protocol.hasCertificates else {
       let votes: String = "\(settings.protocol.voteKind.rawValue) messages"
       return [
@@ -88,8 +88,8 @@ extension LegendDrawing {
     return [
       (
         Span.symbol(word: "2/2"),
-        "votes received and votes needed: \(settings.need(.prepares)) PREPAREs or "
-          + "\(settings.need(.quorum)) COMMITs"
+        "votes received and votes needed: \(settings.voteRequirement(for: .prepares)) PREPAREs or "
+          + "\(settings.voteRequirement(for: .quorum)) COMMITs"
       ),
       (Span.symbol(word: "early"), "votes that arrived before they could be counted"),
       (
@@ -105,7 +105,7 @@ extension LegendDrawing {
     ]
   }
 
-  var comparisonLetters: [(mark: Span, meaning: String)] {
+  var comparisonEntries: [(mark: Span, meaning: String)] {
     let phases: [(mark: Span, meaning: String)] = [
       (
         Span.symbol(word: "3A PCX"),

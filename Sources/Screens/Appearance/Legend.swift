@@ -14,9 +14,9 @@ struct LegendDrawing: Drawing {
     Tab.allCases.flatMap { $0.definition.legend(scene) } + [
       LegendChapter(title: "Symbols in lists and bars", lines: listMarks),
       LegendChapter(title: "Symbols on the timeline bar", lines: timeMarks),
-      LegendChapter(title: "Letters for message types", lines: kindLetters),
-      LegendChapter(title: "Letters and numbers", lines: letters),
-      LegendChapter(title: "Symbols in the branch comparison", lines: comparisonLetters),
+      LegendChapter(title: "Letters for message types", lines: messageKindEntries),
+      LegendChapter(title: "Letters and numbers", lines: notationEntries),
+      LegendChapter(title: "Symbols in the branch comparison", lines: comparisonEntries),
     ]
   }
 
@@ -39,7 +39,7 @@ struct LegendDrawing: Drawing {
 
   private var timeMarks: [(mark: Span, meaning: String)] {
     let marks: [(TimelineMark, String)] = [
-      (.here, "the current step"), (.view(1), "view 1 starts"),
+      (.currentStep, "the current step"), (.view(1), "view 1 starts"),
       (.viewChange, "a view change is in progress"),
       (.fault, "a fault is injected or repaired"),
       (.checkpoint, "a stable checkpoint"), (.note, "a note"),

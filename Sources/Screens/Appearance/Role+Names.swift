@@ -7,7 +7,7 @@ extension Role {
   package static let quiet = Role(1)
   package static let header = Role(2)
   /// An urgent warning in the header.
-  package static let alarm = Role(3)
+  package static let alert = Role(3)
   package static let frame = Role(4)
   /// The border of the focused element.
   package static let focus = Role(5)
@@ -19,7 +19,7 @@ extension Role {
   /// Client requests and replies.
   package static let client = Role(11)
   /// Checkpoints, and the messages that help lagging replicas catch up.
-  package static let upkeep = Role(12)
+  package static let maintenance = Role(12)
   /// Success, such as an executed request, an accepted result or a met condition.
   package static let done = Role(13)
   /// The primary or leader.
@@ -55,7 +55,7 @@ extension Role {
       self = .viewChange
     case .checkpoint, .status, .fetch, .data, .getState, .newState, .recovery, .recoveryResponse,
       .catchUp, .learn, .newKey, .decided:
-      self = .upkeep
+      self = .maintenance
     }
   }
 }

@@ -18,7 +18,7 @@ extension Scene {
   /// Returns a request's label on a background of the request's colour; empty if `digest` is nil.
   func badge(_ digest: Digest?, padded: Bool = true) -> Span {
     guard let digest else { return Span("") }
-    let name: String = letter(digest)
+    let name: String = requestLabel(digest)
     return Span(
       padded && name.utf8.count < 3 ? " \(name) " : name, Style(role(of: digest), .reverse))
   }
@@ -26,7 +26,7 @@ extension Scene {
   /// Colours the labels of these requests wherever they occur in a program-generated text.
   func colouring(_ digests: [Digest], in span: Span) -> [Span] {
     guard !digests.isEmpty else { return [span] }
-    let names: [String] = digests.map(letter)
+    let names: [String] = digests.map(requestLabel)
     var spans: [Span] = []
     var rest: Substring = span.text[...]
     while let first = rest.first {

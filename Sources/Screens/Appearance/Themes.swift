@@ -14,41 +14,41 @@ package enum Themes {
   ///
   /// The value holds the foreground and background colour numbers; `0;15` is black on white. The
   /// default is dark.
-  package static func fitting(_ colours: String?) -> Theme {
-    let paper = colours?.split(separator: ";").last.flatMap { Int($0) } ?? 0
-    return paper == 7 || (9...15).contains(paper) ? light : dark
+  package static func matching(_ colours: String?) -> Theme {
+    let background = colours?.split(separator: ";").last.flatMap { Int($0) } ?? 0
+    return background == 7 || (9...15).contains(background) ? light : dark
   }
 
   package static let dark = Theme(
     name: "dark",
     indexed256: table(
-      paper: 234,
+      background: 234,
       Colours(
-        plain: 252, quiet: 246, headerText: 255, headerPaper: 24, frame: 243, focus: 255,
+        plain: 252, quiet: 246, headerText: 255, headerBackground: 24, frame: 243, focus: 255,
         prePrepare: 75, prepare: 178, commit: 49, viewChange: 225, fault: 167, client: 250,
-        upkeep: 147, leader: 220, label: 110, key: 222, lesson: 230,
+        maintenance: 147, leader: 220, label: 110, key: 222, lesson: 230,
         digests: [51, 208, 135, 230])),
     sixteen: sixteenOnDark, monochrome: monochrome)
 
   package static let light = Theme(
     name: "light",
     indexed256: table(
-      paper: 231,
+      background: 231,
       Colours(
-        plain: 234, quiet: 241, headerText: 231, headerPaper: 24, frame: 244, focus: 16,
+        plain: 234, quiet: 241, headerText: 231, headerBackground: 24, frame: 244, focus: 16,
         prePrepare: 27, prepare: 130, commit: 23, viewChange: 54, fault: 88, client: 238,
-        upkeep: 60, leader: 94, label: 24, key: 94, lesson: 18,
+        maintenance: 60, leader: 94, label: 24, key: 94, lesson: 18,
         digests: [26, 131, 52, 17])),
     sixteen: sixteenOnLight, monochrome: monochrome)
 
   package static let highContrast = Theme(
     name: "high-contrast",
     indexed256: table(
-      paper: 16,
+      background: 16,
       Colours(
-        plain: 231, quiet: 251, headerText: 16, headerPaper: 231, frame: 250, focus: 231,
+        plain: 231, quiet: 251, headerText: 16, headerBackground: 231, frame: 250, focus: 231,
         prePrepare: 75, prepare: 226, commit: 49, viewChange: 225, fault: 203, client: 231,
-        upkeep: 189, leader: 220, label: 231, key: 228, lesson: 231,
+        maintenance: 189, leader: 220, label: 231, key: 228, lesson: 231,
         digests: [51, 178, 141, 230])),
     sixteen: sixteenOnDark, monochrome: monochrome)
 
@@ -60,29 +60,31 @@ package enum Themes {
   /// A theme's colours as indices into the 256-colour palette; all are 16 or above, so the same on
   /// every terminal.
   private struct Colours {
-    let plain, quiet, headerText, headerPaper, frame, focus: UInt8
+    let plain, quiet, headerText, headerBackground, frame, focus: UInt8
     let prePrepare, prepare, commit, viewChange, fault, client: UInt8
-    let upkeep, leader, label, key, lesson: UInt8
+    let maintenance, leader, label, key, lesson: UInt8
     /// The four colours that requests take in rotation.
     let digests: [UInt8]
   }
 
   /// Builds a theme's table of text attributes, indexed by `Role.rawValue`.
-  private static func table(paper: UInt8, _ colours: Colours) -> [TextAttributes] {
-    func ink(_ colour: UInt8, _ emphasis: Emphasis = []) -> TextAttributes {
-      TextAttributes(.index(colour), on: .index(paper), emphasis: emphasis)
+  private static func table(background: UInt8, _ colours: Colours) -> [TextAttributes] {
+    func attributes(_ colour: UInt8, _ emphasis: Emphasis = []) -> TextAttributes {
+      TextAttributes(.index(colour), on: .index(background), emphasis: emphasis)
     }
     return [
-      ink(colours.plain), ink(colours.quiet),
-      TextAttributes(.index(colours.headerText), on: .index(colours.headerPaper), emphasis: .bold),
-      TextAttributes(.index(paper), on: .index(colours.fault), emphasis: .bold),
-      ink(colours.frame), ink(colours.focus, .bold),
-      ink(colours.prePrepare), ink(colours.prepare), ink(colours.commit),
-      ink(colours.viewChange), ink(colours.fault, .bold), ink(colours.client),
-      ink(colours.upkeep), ink(colours.commit), ink(colours.leader, .bold),
-      ink(colours.label), ink(colours.key, .bold), ink(colours.lesson, .bold),
-      ink(colours.key),
-    ] + colours.digests.map { ink($0, .bold) }
+      attributes(colours.plain), attributes(colours.quiet),
+      TextAttributes(
+        .index(colours.headerText), on: .index(colours.headerBackground), emphasis: .bold),
+      TextAttributes(.index(background), on: .index(colours.fault), emphasis: .bold),
+      attributes(colours.frame), attributes(colours.focus, .bold),
+      attributes(colours.prePrepare), attributes(colours.prepare), attributes(colours.commit),
+      attributes(colours.viewChange), attributes(colours.fault, .bold), attributes(colours.client),
+      attributes(colours.maintenance), attributes(colours.commit),
+      attributes(colours.leader, .bold),
+      attributes(colours.label), attributes(colours.key, .bold), attributes(colours.lesson, .bold),
+      attributes(colours.key),
+    ] + colours.digests.map { attributes($0, .bold) }
   }
 
   /// The table for dark terminals with 8 or 16 colours; it keeps the terminal's own background.
@@ -109,18 +111,18 @@ package enum Themes {
   private static let sixteenOnLight: [TextAttributes] = {
     let (red, blue, magenta): (Colour, Colour, Colour) = (.index(1), .index(4), .index(5))
     let bold: TextAttributes = TextAttributes(emphasis: .bold)
-    let inks: [Role: TextAttributes] = [
+    let attributesByRole: [Role: TextAttributes] = [
       .header: TextAttributes(emphasis: [.reverse, .bold]),
-      .alarm: TextAttributes(red, emphasis: .reverse),
+      .alert: TextAttributes(red, emphasis: .reverse),
       .focus: bold, .prePrepare: TextAttributes(blue), .prepare: TextAttributes(magenta),
       .commit: bold, .viewChange: TextAttributes(blue, emphasis: .bold),
       .fault: TextAttributes(red),
-      .upkeep: TextAttributes(blue), .leader: TextAttributes(blue, emphasis: .bold),
+      .maintenance: TextAttributes(blue), .leader: TextAttributes(blue, emphasis: .bold),
       .label: TextAttributes(blue), .key: bold, .lesson: bold, .notice: TextAttributes(magenta),
       .digestA: TextAttributes(blue), .digestB: TextAttributes(magenta), .digestC: bold,
       .digestD: TextAttributes(red),
     ]
-    return (0...Role.digestD.rawValue).map { inks[Role($0)] ?? .standard }
+    return (0...Role.digestD.rawValue).map { attributesByRole[Role($0)] ?? .standard }
   }()
 
   /// The emphasis of each role without colour; phases are then distinguished by letters and shapes.

@@ -10,7 +10,7 @@ extension Model {
     if let lines = help(on: topic) {
       window = TextWindow(title: "help \(topic)", lines: lines)
     } else {
-      prompt.refusal = missingHelp(on: topic)
+      prompt.rejection = noHelpMessage(on: topic)
     }
     return .none
   }
@@ -19,8 +19,8 @@ extension Model {
   func help(on topic: String) -> [String]? {
     let topic: String = topic.lowercased()
     if topic == "commands" { return Self.commandList }
-    let first: String = String(topic.prefix { $0 != " " })
-    let guide: CommandGuide? = CommandGuide(meaning: topic) ?? CommandGuide(meaning: first)
+    let firstWord: String = String(topic.prefix { $0 != " " })
+    let guide: CommandGuide? = CommandGuide(meaning: topic) ?? CommandGuide(meaning: firstWord)
     // At the full-screen prompt, the name of a key's action takes precedence over a command alias.
     if guide?.name != topic, !display.isPlainMode || guide == nil,
       let entry = keyEntry(named: topic),
@@ -36,11 +36,11 @@ extension Model {
     let entries: [KeyBinding] = keys.table.filter {
       $0.group.tab == nil && ($0.command ?? $0.hint).split(separator: " ")[0] == guide.name
     }
-    return (guide.name == first ? [] : ["`\(topic)` is done with `\(guide.name)`"])
+    return (guide.name == firstWord ? [] : ["`\(topic)` is done with `\(guide.name)`"])
       + guide.lines(in: promptContext) + keyLines(entries.prefix(1))
   }
 
-  func missingHelp(on topic: String) -> String {
+  func noHelpMessage(on topic: String) -> String {
     "there is no help for \(topic); try `help \(CommandGuide.nearestVerb(to: topic) ?? "commands")`"
   }
 
@@ -51,7 +51,7 @@ extension Model {
       separator: "-")
     return keys.table.first { entry in
       entry.action != .palette && (entry.group.tab ?? tab) == tab
-        && (entry.name == name || Tab.typed(entry.hint) == name)
+        && (entry.name == name || Tab.typedForm(entry.hint) == name)
     }
   }
 

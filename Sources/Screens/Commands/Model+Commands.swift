@@ -12,7 +12,7 @@ extension Model {
       return execute(try PromptCommand(parsing: line, in: Vocabulary(world.configuration)))
     } catch {
       // Space also advances the tour and lessons, but the word `run` only runs.
-      if let entry = wordlessEntry(line), entry.action != .advance {
+      if let entry = bindingWithoutCommand(line), entry.action != .advance {
         return perform(entry, typed: line)
       }
       return interpret(line, rejectedWith: error)
@@ -22,11 +22,11 @@ extension Model {
   /// Performs a key binding whose name was typed, adding a hint if the user may have meant another
   /// command.
   private mutating func perform(_ entry: KeyBinding, typed line: String) -> UpdateEffect {
-    let response: UpdateEffect = performTyped(entry.action)
-    if let other = Self.otherMeanings[line.lowercased().filter(\.isLetter)] {
-      notice = Notice(other + (notice.map { "; " + $0.text } ?? ""))
+    let effect: UpdateEffect = performTyped(entry.action)
+    if let alternativeHint = Self.otherMeanings[line.lowercased().filter(\.isLetter)] {
+      notice = Notice(alternativeHint + (notice.map { "; " + $0.text } ?? ""))
     }
-    return response
+    return effect
   }
 
   private static let otherMeanings: [String: String] = [
@@ -41,9 +41,9 @@ extension Model {
     do throws(LanguageError) {
       let commands: [PromptCommand] = try PromptCommand.interpreting(
         line, rejectedWith: rejection, in: promptContext)
-      let response: UpdateEffect = execute(commands)
+      let effect: UpdateEffect = execute(commands)
       echo(commands)
-      return response
+      return effect
     } catch {
       // Fall back to the name that a key binding has in the settings file, such as `run back`.
       if let entry = keyEntry(named: String(line.trimmingPrefix("toggle "))),
@@ -59,34 +59,34 @@ extension Model {
   /// Carries out all the commands of one line or, if one of them is refused, none.
   mutating func execute(_ commands: [PromptCommand]) -> UpdateEffect {
     guard commands.count > 1 else { return execute(commands[0]) }
-    var changed: Model = self
+    var updated: Model = self
     for command in commands {
-      _ = changed.execute(command)
-      if let refusal = changed.prompt.refusal {
-        prompt.refusal = refusal
+      _ = updated.execute(command)
+      if let rejection = updated.prompt.rejection {
+        prompt.rejection = rejection
         return .none
       }
     }
-    let isBranching: Bool = changed.history.branches.count > history.branches.count
-    changed.notice = isBranching ? Notice("on a new branch, keeping the old one") : nil
-    changed.playback.undoLog.record(from: history.step, in: changed.history)
-    self = changed
+    let isBranching: Bool = updated.history.branches.count > history.branches.count
+    updated.notice = isBranching ? Notice("on a new branch, keeping the old one") : nil
+    updated.playback.undoLog.record(from: history.step, in: updated.history)
+    self = updated
     return .none
   }
 
   private mutating func execute(_ command: PromptCommand) -> UpdateEffect {
     switch command {
     case .statement(let statement): return execute(statement)
-    case .query(let query): ask(query)
+    case .query(let query): showAnswer(query)
     case .file(let command): return execute(command)
     case .screen(let command): return execute(command)
     case .search(let command): beginSearch(command)
     case .classroom(let command, _):
       do throws(LanguageError) {
-        let response: UpdateEffect = try execute(command)
+        let effect: UpdateEffect = try execute(command)
         overlay = nil
         // If `reset` was rejected because no exercise is active, restart the run instead.
-        guard command == .reset, notice?.isRefusal == true, tab != .start else { return response }
+        guard command == .reset, notice?.isError == true, tab != .start else { return effect }
         notice = nil
         return execute(FileCommand.openAgain)
       } catch {
@@ -98,9 +98,11 @@ extension Model {
 
   /// Opens the window that answers a query: the Why window for a phase at one replica, otherwise a
   /// query window.
-  private mutating func ask(_ query: Query) {
-    if case .cell(let asked, let milestone, let n) = query, asked.index < world.machines.count {
-      cursor.replica = asked
+  private mutating func showAnswer(_ query: Query) {
+    if case .milestone(let queriedReplica, let milestone, let n) = query,
+      queriedReplica.index < world.machines.count
+    {
+      cursor.replica = queriedReplica
       window = WhyWindow(cell: WhyCell(n, milestone))
     } else {
       window = QueryWindow(query: query)
@@ -116,26 +118,26 @@ extension Model {
     case .expect(let condition), .control(let condition):
       overlay = nil
       do throws(CommandError) {
-        try world.resolve(condition)
+        try world.validate(condition)
         notice =
           world.holds(condition)
           ? Notice("\(hint(.yes)): \(condition.text)")
-          : Notice(refusal: "\(hint(.no)): \(condition.text)")
+          : Notice(error: "\(hint(.no)): \(condition.text)")
       } catch {
-        showRefusal(error.description)
+        showError(error.description)
       }
     case .time(let command):
       begin(typed: PendingWork(command, in: history))
     case .stop(nil): return execute(ScreenCommand.word(.pause))
     case .say, .stop:
-      prompt.refusal = "say and stop can only be used in a lesson file; try `note \"Look here.\"`"
-    case .lesson(.show(let tabSelection)): turn(to: tabSelection)
+      prompt.rejection = "say and stop can only be used in a lesson file; try `note \"Look here.\"`"
+    case .lesson(.show(let tabSelection)): switchTab(to: tabSelection)
     case .lesson(.focus(let replica)):
       select(replica)
       notice = Notice("\(replica) is selected")
     case .lesson(.big(let isBig)): return performTyped(isBig ? .bigger : .smaller)
     case .lesson(let line):
-      prompt.refusal = "\(line.text.prefix { $0 != " " }) can only be used in a lesson file"
+      prompt.rejection = "\(line.text.prefix { $0 != " " }) can only be used in a lesson file"
     }
     return .none
   }
@@ -168,12 +170,12 @@ extension Model {
   private mutating func echo(_ commands: [PromptCommand]) {
     if case .statement(.expect) = commands[0] { return }
     let text: String = Self.canonicalText(of: commands)
-    if let refusal = prompt.refusal {
-      (prompt.refusal, notice) = ("\(text): \(refusal)", nil)
+    if let rejection = prompt.rejection {
+      (prompt.rejection, notice) = ("\(text): \(rejection)", nil)
     } else if let answer = notice {
       guard !answer.text.hasPrefix(text) else { return }
-      let both: String = "\(text): \(answer.text)"
-      notice = answer.isRefusal ? Notice(refusal: both) : Notice(both)
+      let combined: String = "\(text): \(answer.text)"
+      notice = answer.isError ? Notice(error: combined) : Notice(combined)
     } else {
       notice = Notice(text)
     }
@@ -198,7 +200,7 @@ extension Model {
         Themes.named(name) ?? preferences.theme, false
       )
     case .pace(let word):
-      preferences.speed = Speed.allCases.first { $0.word == word } ?? preferences.speed
+      preferences.speed = Speed.allCases.first { $0.label == word } ?? preferences.speed
     case .turn(.ascii, let isOn): preferences.glyphs = isOn ? .ascii : .unicode
     case .turn(.motion, let isOn): preferences.hasMotion = isOn
     case .turn(.details, let isOn): display.wantsDetails = isOn
@@ -216,17 +218,17 @@ extension Model {
     case .whereAmI:
       // Hide the last two lines, the next event and the wait reason, which could reveal the answer
       // to an open question.
-      let hidden: Int = activeQuestion?.isRevealed == false ? 2 : 0
-      window = TextWindow(title: "where", lines: commentary.whereLines.dropLast(hidden))
+      let hiddenLineCount: Int = activeQuestion?.isRevealed == false ? 2 : 0
+      window = TextWindow(title: "where", lines: commentary.whereLines.dropLast(hiddenLineCount))
     case .saveAndQuit where !library.isAutosaved:
-      prompt.refusal = "this session is not autosaved; try `save \"session.pbft\"`, then `quit`"
+      prompt.rejection = "this session is not autosaved; try `save \"session.pbft\"`, then `quit`"
     case .quit, .saveAndQuit: return performTyped(.quit)
     case .replay: return performTyped(.runFromStart)
     case .faster: return performTyped(.faster)
     case .slower: return performTyped(.slower)
     case .zoom: return performTyped(.zoom)
     case .redraw: return performTyped(.redraw)
-    case .picture: return performTyped(.picture)
+    case .picture: return performTyped(.screenshot)
     case .faults: return performTyped(.faults)
     case .invariants: return performTyped(.invariants)
     case .legend: return performTyped(.legend)
@@ -245,18 +247,18 @@ extension Model {
 
   /// Closes the prompt and switches to a tab, or shows an error if the tab or the selected message
   /// is unavailable.
-  mutating func turn(to tabSelection: TabSelection) {
+  mutating func switchTab(to tabSelection: TabSelection) {
     if case .message(let reference?) = tabSelection,
-      let absence = HighlightTarget.message(reference).whyMissing(in: world)
+      let reason = HighlightTarget.message(reference).whyMissing(in: world)
     {
-      prompt.refusal = absence
+      prompt.rejection = reason
       return
     }
     overlay = nil
-    guard let page = Tab(tabSelection) else { return }
-    guard world.knows(page) else { return showRefusal(world.refusalForGuests) }
-    start(on: page)
-    if tabSelection.text != page.word { show(tabSelection) }
+    guard let selectedTab = Tab(tabSelection) else { return }
+    guard world.isAvailable(selectedTab) else { return showError(world.pbftOnlyMessage) }
+    start(on: selectedTab)
+    if tabSelection.text != selectedTab.word { show(tabSelection) }
   }
 }
 

@@ -5,7 +5,7 @@ internal import Language
 struct PastedLines: Hashable, Sendable {
   let count: Int
   /// The number of lines that have been entered so far.
-  fileprivate(set) var done = 0
+  fileprivate(set) var enteredCount = 0
   fileprivate var rest: ArraySlice<String>
 
   /// Splits a text into its non-blank lines.
@@ -23,8 +23,8 @@ extension Model {
   /// Inside an open quotation the text is always inserted, never run.
   mutating func paste(_ text: String) -> UpdateEffect {
     // A paste of this length has been truncated, perhaps in the middle of a command.
-    guard text.utf8.count < Input.longestPaste else {
-      prompt.refusal = "the pasted text is too long; paste less than 1 MB, or open it as a file"
+    guard text.utf8.count < Input.maxPasteBytes else {
+      prompt.rejection = "the pasted text is too long; paste less than 1 MB, or open it as a file"
       return .none
     }
     guard text.contains(where: \.isNewline), !Self.isQuotationOpen(prompt.text) else {
@@ -33,7 +33,7 @@ extension Model {
     }
     let lines = PastedLines(prompt.text + text)
     guard lines.count > 0 else { return .none }
-    (pending.pasted, pending.effort, notice) = (lines, 0, nil)
+    (pending.pasted, pending.completedSteps, notice) = (lines, 0, nil)
     return pending.runsWorkInSlices ? .none : enterPasted()
   }
 
@@ -41,58 +41,58 @@ extension Model {
   /// event loop.
   mutating func enterPasted() -> UpdateEffect {
     while pending.work == nil, pending.search == nil, var lines = pending.pasted {
-      if lines.done > 0, let trouble = trouble {
-        tell(trouble, at: lines)
+      if lines.enteredCount > 0, let problem = lastLineProblem {
+        reportPasteFailure(problem, at: lines)
         return .none
       }
       guard let line = lines.rest.popFirst() else {
         pending.pasted = nil
-        let last = notice.map { " (last result: \($0.text))" } ?? ""
+        let lastResult = notice.map { " (last result: \($0.text))" } ?? ""
         if overlay == nil || isPromptOpen { overlay = nil }
-        notice = Notice("ran \(pluralised(lines.count, "pasted line"))\(last)")
+        notice = Notice("ran \(pluralised(lines.count, "pasted line"))\(lastResult)")
         return .none
       }
-      lines.done += 1
+      lines.enteredCount += 1
       pending.pasted = lines
       (overlay, notice) = (.prompt, nil)
       prompt.replace(with: line)
-      guard line.utf8.count <= Self.longestLine else {
-        prompt.refusal =
-          "the line has \(line.utf8.count) bytes, but the limit is \(Self.longestLine)"
+      guard line.utf8.count <= Self.maxLineLength else {
+        prompt.rejection =
+          "the line has \(line.utf8.count) bytes, but the limit is \(Self.maxLineLength)"
         continue
       }
-      let response = enter()
-      if response == .quit { pending.pasted = nil }
-      if response != .none || pending.runsWorkInSlices { return response }
+      let effect = enter()
+      if effect == .quit { pending.pasted = nil }
+      if effect != .none || pending.runsWorkInSlices { return effect }
     }
     return .none
   }
 
   /// The error from the last entered line: nil if there was none, and empty for a parse error in
   /// `prompt.error`.
-  private var trouble: String? {
+  private var lastLineProblem: String? {
     if isPromptOpen {
       if prompt.error != nil { return "" }
-      if let refusal = prompt.refusal { return refusal }
+      if let rejection = prompt.rejection { return rejection }
     }
-    return notice.flatMap { $0.isRefusal ? $0.text : nil }
+    return notice.flatMap { $0.isError ? $0.text : nil }
   }
 
   /// Stops running pasted lines, leaves the failed line in the prompt, and reports how many ran or
   /// were skipped.
-  private mutating func tell(_ refusal: String, at lines: PastedLines) {
+  private mutating func reportPasteFailure(_ message: String, at lines: PastedLines) {
     pending.pasted = nil
     overlay = .prompt
-    if prompt.error == nil { prompt.refusal = refusal }
-    let rest = lines.rest.count
+    if prompt.error == nil { prompt.rejection = message }
+    let skippedCount = lines.rest.count
     guard lines.count > 1 else { return }
     prompt.remark =
-      "ran \(lines.done - 1) of \(lines.count) pasted lines before this one failed"
-      + (rest == 0 ? "" : "; skipped the remaining \(rest)")
+      "ran \(lines.enteredCount - 1) of \(lines.count) pasted lines before this one failed"
+      + (skippedCount == 0 ? "" : "; skipped the remaining \(skippedCount)")
   }
 
   /// Discards the remaining pasted lines, and reports how many were skipped.
-  mutating func forgetPasted() {
+  mutating func cancelPastedLines() {
     guard let lines = pending.pasted else { return }
     pending.pasted = nil
     if !lines.rest.isEmpty {

@@ -12,30 +12,30 @@ package struct Prompt: Hashable, Sendable {
   /// The parse error of the last entered line.
   package internal(set) var error: LanguageError?
   /// The reason why the entered line was rejected, other than a parse error.
-  package internal(set) var refusal: String?
+  package internal(set) var rejection: String?
   /// A note on how many pasted lines ran or were skipped when this line failed.
   package internal(set) var remark: String?
 
   /// The maximum line length, which fits the longest note with its `note` keyword and quotes.
   ///
   /// It is counted in UTF-8 bytes, because one character can have any number of combining marks.
-  static let longest = Note.longestText + 8
+  static let maxBytes = Note.maxTextLength + 8
 
   mutating func insert(_ text: String) {
     for character in text {
-      guard self.text.utf8.count + character.utf8.count <= Self.longest else { break }
+      guard self.text.utf8.count + character.utf8.count <= Self.maxBytes else { break }
       if !character.isNewline { self.text.append(character) }
     }
-    changed()
+    clearSelectionAndErrors()
   }
 
   /// Inserts pasted text, or rejects it if it is too long, because a truncated command could mean
   /// something else.
   mutating func insert(pasted text: String) {
     let length = self.text.utf8.count + text.utf8.count
-    guard length <= Self.longest else {
-      refusal =
-        "the pasted text would make the line \(length) bytes long, but the limit is \(Self.longest)"
+    guard length <= Self.maxBytes else {
+      rejection =
+        "the pasted text would make the line \(length) bytes long, but the limit is \(Self.maxBytes)"
       return
     }
     insert(text)
@@ -43,18 +43,18 @@ package struct Prompt: Hashable, Sendable {
 
   mutating func deleteLast() {
     if !text.isEmpty { text.removeLast() }
-    changed()
+    clearSelectionAndErrors()
   }
 
   mutating func replace(with text: String) {
     self.text = text
-    changed()
+    clearSelectionAndErrors()
   }
 
-  private mutating func changed() {
+  private mutating func clearSelectionAndErrors() {
     choice = nil
     error = nil
-    refusal = nil
+    rejection = nil
     remark = nil
   }
 }
@@ -75,8 +75,8 @@ extension Model {
         .init($0.id, "\(formatter.short($0.message)) \($0.from)>\($0.to)")
       },
       requests: world.clients.compactMap { $0.outstanding.map { RequestName($0) } },
-      digestCount: world.letters.count, branches: history.branches.map(\.name),
-      pages: library.demos.map { Completion($0.name, $0.title) },
+      digestCount: world.requestLabels.count, branches: history.branches.map(\.name),
+      scenarios: library.demos.map { Completion($0.name, $0.title) },
       optionalKinds: Message.Kind.all(under: world.settings).filter(Message.Kind.optional.contains))
     return completions(for: prompt.text, in: context)
   }
@@ -92,19 +92,19 @@ extension Model {
       $0.action != .palette && $0.action != .close && ($0.group.tab ?? tab) == tab
     }
     if typed.isEmpty { return entries }
-    let named = entries.filter { $0.hint.lowercased().hasPrefix(typed) }
-    let told = entries.filter { entry in
-      !named.contains(entry)
+    let hintMatches = entries.filter { $0.hint.lowercased().hasPrefix(typed) }
+    let otherMatches = entries.filter { entry in
+      !hintMatches.contains(entry)
         && (entry.command?.hasPrefix(typed) == true
           || entry.help.split(separator: " ").contains { $0.lowercased().hasPrefix(typed) })
     }
-    return named + told
+    return hintMatches + otherMatches
   }
 
   /// Returns the command equivalent to a key binding, filled in with the selected replica and
   /// message.
   func command(of entry: KeyBinding) -> String? {
-    if entry.action == .onTab(RulesAction.switchOver) {
+    if entry.action == .onTab(RulesAction.toggle) {
       return tabs[RulesTab.self].switchCommand(in: Scene(self))?.text
     }
     let id: Int? = selection.copies.compactMap(\.id).first ?? world.inFlight.first?.id
@@ -114,21 +114,21 @@ extension Model {
 
   /// A description of the cluster that the `members` command at the prompt would produce; nil for
   /// other lines.
-  var membersTold: String? {
+  var reconfigurationPreview: String? {
     guard prompt.text.contains("members"),
       let command = try? Command(parsing: prompt.text, in: Vocabulary(world.configuration)),
       case .request(_, .members(let change)) = command
     else { return nil }
-    return world.numbers(after: change)
+    return world.describeEffect(of: change)
   }
 
   /// Replaces the unfinished last word with a completion.
   private mutating func complete(with completion: Completion) {
-    let kept = prompt.text.lastIndex(of: " ").map { prompt.text[...$0] } ?? ""
+    let precedingText = prompt.text.lastIndex(of: " ").map { prompt.text[...$0] } ?? ""
     // Add no space if a value must follow directly, such as replicas after `alice/1>` or a number
     // after `seed=`.
-    let isOpen = completion.text.hasSuffix(">") || completion.text.hasSuffix("=")
-    prompt.replace(with: kept + completion.text + (isOpen ? "" : " "))
+    let expectsValue = completion.text.hasSuffix(">") || completion.text.hasSuffix("=")
+    prompt.replace(with: precedingText + completion.text + (expectsValue ? "" : " "))
   }
 
   mutating func handlePaletteKey(_ key: Key) -> UpdateEffect {
@@ -136,8 +136,8 @@ extension Model {
     case .escape: overlay = nil
     case .enter: return enter()
     case .tab: complete()
-    case .up: choose(-1)
-    case .down: choose(1)
+    case .up: moveChoice(-1)
+    case .down: moveChoice(1)
     case .left: chooseColumn(ofKeys: true)
     case .right: chooseColumn(ofKeys: false)
     // Backspace on an empty line does not close the prompt, in case the user holds the key too
@@ -163,7 +163,7 @@ extension Model {
     case .word(let word): complete(with: word)
     case .key(let entry):
       guard let command = command(of: entry) else {
-        prompt.refusal = "\(entry.hint) has no command form; press Enter or use its key"
+        prompt.rejection = "\(entry.hint) has no command form; press Enter or use its key"
         return
       }
       prompt.replace(with: command)
@@ -178,7 +178,7 @@ extension Model {
     if let index { prompt.choice = index }
   }
 
-  private mutating func choose(_ distance: Int) {
+  private mutating func moveChoice(_ distance: Int) {
     let count = choices.count
     guard count > 0 else { return }
     let start = prompt.choice ?? (distance > 0 ? -1 : count)
@@ -186,7 +186,7 @@ extension Model {
   }
 
   /// Returns the line with a missing closing quotation mark added.
-  private static func closed(_ line: String) -> String {
+  private static func closingQuotation(_ line: String) -> String {
     let endsCurly: Bool = line.hasSuffix("”") && !line.contains("“")
     return isQuotationOpen(line) && !endsCurly ? line + "\"" : line
   }
@@ -212,18 +212,18 @@ extension Model {
       }
       return .none
     }
-    let typed = Self.closed(Typography.tidied(prompt.text))
+    let typed = Self.closingQuotation(Typography.tidied(prompt.text))
     guard typed.contains(where: { $0 != " " }) else {
       overlay = nil
       return .none
     }
-    (prompt.error, prompt.refusal) = (nil, nil)
+    (prompt.error, prompt.rejection) = (nil, nil)
     return execute(line: typed)
   }
 
   /// Returns the key binding whose hint equals the typed text, if that binding has no equivalent
   /// command.
-  func wordlessEntry(_ typed: String) -> KeyBinding? {
+  func bindingWithoutCommand(_ typed: String) -> KeyBinding? {
     let word = typed.trimmed.lowercased()
     return keyEntries.first { $0.hint.lowercased() == word && command(of: $0) == nil }
   }

@@ -11,12 +11,12 @@ struct UndoLog: Sendable {
 
   private var entries: [Entry] = []
 
-  private static let mostEntries: Int = 200
+  private static let maxEntries: Int = 200
 
   /// Records a command that began at `start`, and has led to the present step.
   mutating func record(from start: Int, in history: History) {
     guard history.step > start else { return }
-    if entries.count == Self.mostEntries { entries.removeFirst() }
+    if entries.count == Self.maxEntries { entries.removeFirst() }
     entries.append(
       Entry(start: start, end: history.step, branch: Self.branch(at: history.step, in: history)))
   }

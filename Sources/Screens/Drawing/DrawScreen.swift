@@ -4,10 +4,10 @@ package import Cells
 ///
 /// Any size is safe, including an empty one.
 package func draw(_ model: Model, _ size: Size) -> CellBuffer {
-  let model = model.shown(at: size)
+  let model = model.resized(to: size)
   var buffer = CellBuffer(size: size)
   guard !size.isEmpty else { return buffer }
-  guard model.display.hasRoom else {
+  guard model.display.meetsMinimumSize else {
     drawTooSmall(&buffer, model)
     return buffer
   }
@@ -22,55 +22,57 @@ package func draw(_ model: Model, _ size: Size) -> CellBuffer {
 
 /// The parts of the screen, in the order in which they are drawn; none if the screen is too small.
 package func parts(of model: Model, _ size: Size) -> [ScreenPart] {
-  let model: Model = model.shown(at: size)
-  guard model.display.hasRoom else { return [] }
+  let model: Model = model.resized(to: size)
+  guard model.display.meetsMinimumSize else { return [] }
   let selection: SelectedItem = model.selection
   let scene: Scene = Scene(model, highlightsReplica: selection == .replica(model.replica))
   // The Compare tab can show another protocol in full, but the lesson and timeline stay those of
   // the main protocol.
   let compared: CompareTab? = model.tabs[model.tab] as? CompareTab
-  let shown: Scene = compared?.openedScene(in: scene) ?? scene
+  let displayedScene: Scene = compared?.openedScene(in: scene) ?? scene
   let (screen, body): (ScreenLayout, BodyLayout) = (ScreenLayout(size), BodyLayout(scene))
   let footer = FooterDrawing(
     scene: scene, selection: selection, offers: model.offeredActions, filter: model.activeFilter,
     hasWindow: model.overlay != nil)
   let frame: [ScreenPart] = [
-    HeaderDrawing(scene: shown, violatedProtocols: compared?.violatedProtocols ?? []).part(
+    HeaderDrawing(scene: displayedScene, violatedProtocols: compared?.violatedProtocols ?? []).part(
       screen.header),
     TabBarDrawing(scene: scene).part(screen.tabBar, named: "pages"),
     TimelineRowDrawing(scene: scene).part(screen.timeline, named: "timeline"),
     footer.part(screen.footer, named: "footer"),
   ]
   let commentary = CommentaryDrawing(
-    scene: shown, notice: model.notice, progress: model.pending.progress)
-  let below: [ScreenPart] = [
+    scene: displayedScene, notice: model.notice, progress: model.pending.progress)
+  let lowerParts: [ScreenPart] = [
     ScreenPart("lesson", body.lesson) { LessonDrawing(scene: scene).drawLesson(&$0, body.lesson) },
     ScreenPart("watched", body.watched) {
       WatchDrawing(scene: scene).drawWatched(&$0, body.watched)
     },
   ]
-  let overlay: ScreenPart = ScreenPart("window", body.above, isOver: true, click: { _ in .window })
-  {
-    if let window = model.window { return window.draw(&$0, body.above, scene) }
-    PromptDrawing(model, scene).drawPalette(&$0, body.above)
+  let overlay: ScreenPart = ScreenPart(
+    "window", body.tabArea, isOverlay: true, click: { _ in .window }
+  ) {
+    if let window = model.window { return window.draw(&$0, body.tabArea, scene) }
+    PromptDrawing(model, scene).drawPalette(&$0, body.tabArea)
   }
-  return frame + model.tabs[model.tab].parts(shown, body) + below + commentary.parts(body)
+  return frame + model.tabs[model.tab].parts(displayedScene, body) + lowerParts
+    + commentary.parts(body)
     + (model.overlay == nil ? [] : [overlay])
 }
 
 /// The smallest screen on which the tabs are usable in the normal layout.
-package let leastSize = Size(columns: 60, rows: 18)
+package let minimumScreenSize = Size(columns: 60, rows: 18)
 
 /// The smallest screen for big mode, which shows less detail; it fits a 1024x768 projector at 28
 /// points.
-package let leastBigSize = Size(columns: 44, rows: 16)
+package let minimumBigModeSize = Size(columns: 44, rows: 16)
 
 extension Model {
   /// The commentary that describes the current step.
   var commentary: CommentaryDrawing { CommentaryDrawing(scene: Scene(self), notice: notice) }
 
   /// Returns a copy of the model with this screen size.
-  func shown(at size: Size) -> Model {
+  func resized(to size: Size) -> Model {
     var model = self
     model.display.size = size
     return model
@@ -78,9 +80,9 @@ extension Model {
 }
 
 private func drawTooSmall(_ buffer: inout CellBuffer, _ model: Model) {
-  let (size, least) = (buffer.size, leastBigSize)
+  let (size, minimum) = (buffer.size, minimumBigModeSize)
   let lines = [
-    "The terminal is too small.", "PBFTScope needs \(least.columns)x\(least.rows),",
+    "The terminal is too small.", "PBFTScope needs \(minimum.columns)x\(minimum.rows),",
     "but has \(size.columns)x\(size.rows).", "Keys still work; q quits.",
   ]
   let region = buffer.region.centred(Size(columns: 26, rows: lines.count))

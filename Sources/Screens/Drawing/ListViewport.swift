@@ -49,13 +49,14 @@ extension Scene {
       buffer.put(
         line(index), at: row.origin, maxWidth: row.columns,
         ellipsis: usesEllipsis ? glyphs.ellipsis : nil)
-      if index == selected { markChosen(&buffer, row) }
+      if index == selected { highlightSelectedRow(&buffer, row) }
     }
-    drawMore(&buffer, list.region, from: list.first, of: list.count)
+    drawScrollArrows(&buffer, list.region, from: list.first, of: list.count)
   }
 
   /// Draws scroll arrows to the right of a list that has more items above or below.
-  func drawMore(_ buffer: inout CellBuffer, _ list: Region, from first: Int, of count: Int) {
+  func drawScrollArrows(_ buffer: inout CellBuffer, _ list: Region, from first: Int, of count: Int)
+  {
     guard !list.isEmpty else { return }
     if first > 0 { buffer[list.endX, list.y] = Cell(glyphs.arrowUp, .label) }
     if first + list.rows < count {
@@ -88,9 +89,9 @@ extension Scene {
     let wrapped = lines.flatMap { $0.isEmpty ? [[]] : $0.wrapped(width: region.columns) }
     for (row, line) in wrapped.prefix(region.rows).enumerated() {
       let isCut = row == region.rows - 1 && wrapped.count > region.rows
-      let shown = isCut ? line + [Span(" " + text(glyphs.ellipsis))] : line
+      let visibleLine = isCut ? line + [Span(" " + text(glyphs.ellipsis))] : line
       buffer.put(
-        shown, at: Position(x: region.x, y: region.y + row), maxWidth: region.columns,
+        visibleLine, at: Position(x: region.x, y: region.y + row), maxWidth: region.columns,
         ellipsis: glyphs.ellipsis)
     }
   }

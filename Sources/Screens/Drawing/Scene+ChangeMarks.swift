@@ -8,15 +8,15 @@ internal import Simulation
 /// layout.
 extension Scene {
   /// Whether a value of the simulation differs from one step earlier; always false at step 0.
-  func hasChanged<Value: Equatable>(_ look: (World) -> Value) -> Bool {
-    look(before) != look(world)
+  func hasChanged<Value: Equatable>(_ value: (World) -> Value) -> Bool {
+    value(previousWorld) != value(world)
   }
 
   /// Whether the event happened in the most recent step.
   func isNew(_ traceEvent: TraceEvent) -> Bool { traceEvent.step == world.step }
 
   /// Highlights a selected row in reverse video, with an arrow to its left.
-  func markChosen(_ buffer: inout CellBuffer, _ row: Region) {
+  func highlightSelectedRow(_ buffer: inout CellBuffer, _ row: Region) {
     buffer.restyle(row) { $0.reverse }
     buffer[row.x - 1, row.y] = Cell(glyphs.arrowRight, Style(.focus))
   }

@@ -14,18 +14,19 @@ extension Scene {
       let results: [String] = execution.outcomes.compactMap { outcome in
         outcome.result.map { ", \(outcome.request) returned \"\($0)\"" }
       }
-      return "\(execution.sequence.label) \(letter(execution.batch.digest)) in view "
+      return "\(execution.sequence.label) \(requestLabel(execution.batch.digest)) in view "
         + execution.view.name + results.joined()
     }
     var facts: [(name: String, value: String)] = []
     if let tentative = replica.tentative { facts.append(("tentative", text(tentative))) }
     if let undone = replica.rolledBack { facts.append(("rolled back", text(undone))) }
-    let obstacle: String = replica.readObstacle.map { " (rule \($0.rule.name))" } ?? ""
+    let blockingRule: String = replica.reasonToDeferReads.map { " (rule \($0.rule.name))" } ?? ""
     for request in replica.pendingReads.map(\.request) {
-      facts.append(("waiting read", "\(request) \(request.operation.text)\(obstacle)"))
+      facts.append(("waiting read", "\(request) \(request.operation.text)\(blockingRule)"))
     }
-    for held in replica.unverifiedProposals {
-      let name: String = "\(held.prePrepare.sequence.label) \(letter(held.batch.digest))"
+    for proposal in replica.unverifiedProposals {
+      let name: String =
+        "\(proposal.prePrepare.sequence.label) \(requestLabel(proposal.batch.digest))"
       facts.append(("unverified", "\(name) has a request whose MAC is invalid here"))
     }
     if replica.settings.usesMACs {

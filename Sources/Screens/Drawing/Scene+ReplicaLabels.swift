@@ -18,19 +18,23 @@ extension Scene {
       world.isCrashed(id)
       ? glyphs.crashed : world.leads(id) ? glyphs.primary : world.isFaulty(id) ? glyphs.faulty : nil
     let name: String = "\(id)" + (mark.map { " " + text($0) } ?? "")
-    let marked: String = name + (world.leads(id) && world.isFaulty(id) ? text(glyphs.faulty) : "")
+    let nameWithFaultMark: String =
+      name + (world.leads(id) && world.isFaulty(id) ? text(glyphs.faulty) : "")
     let style: Style =
       world.isCrashed(id) || world.isFaulty(id)
       ? .fault : world.leads(id) ? Style(.leader) : .plain.bold
     return Span(
-      fitting(width, conditionWords(id).map { "\(name) \($0)" } + [marked, name, "\(id)"]), style)
+      fitting(
+        width, statusWordings(id).map { "\(name) \($0)" } + [nameWithFaultMark, name, "\(id)"]),
+      style)
   }
 
   /// Returns the title of a replica drawn without a frame: reversed if selected, underlined if it
   /// just had an event.
   func nameLabel(_ id: ReplicaID, width: Int) -> Span {
     let title: Span = title(id, width: width)
-    let isNew: Bool = history.recent.last?.contains { $0.kind.place == .replica(id) } == true
+    let isNew: Bool =
+      history.recentEvents.last?.contains { $0.kind.participant == .replica(id) } == true
     return Span(title.text, (isSelected(id) ? title.style.reverse : title.style).changed(if: isNew))
   }
 
@@ -55,19 +59,19 @@ extension Scene {
   }
 
   /// Returns alternative wordings of a replica's role or fault status, the longest first.
-  private func conditionWords(_ id: ReplicaID) -> [String] {
+  private func statusWordings(_ id: ReplicaID) -> [String] {
     if world.isCrashed(id) { return ["CRASHED"] }
-    let acts: [String] =
-      world.activeFaults(of: id).map { $0.word == FaultKind.byHand.word ? "faulty" : $0.word }
+    let faultNames: [String] =
+      world.activeFaults(of: id).map { $0.label == FaultKind.byHand.keyword ? "faulty" : $0.label }
       + (world.hasTwin(id) ? ["two copies"] : [])
-    if let first = acts.first {
-      let short: String = acts.count > 1 ? "\(first) +\(acts.count - 1)" : first
-      return [acts.joined(separator: ", "), short, "faulty"].map { $0.uppercased() }
+    if let first = faultNames.first {
+      let short: String = faultNames.count > 1 ? "\(first) +\(faultNames.count - 1)" : first
+      return [faultNames.joined(separator: ", "), short, "faulty"].map { $0.uppercased() }
     }
     if world.isFaulty(id) { return ["counts as faulty", "faulty"] }
     let role: String = world.summary(of: id).role
     guard let replica = world.pbft(id) else { return [role] }
-    if let words = outsideWords(replica) { return words }
+    if let words = membershipWordings(replica) { return words }
     if !replica.isActive { return replica.isPrimary ? ["next primary", "changing"] : ["backup"] }
     if replica.transfer != nil { return ["catching up", "behind"] }
     guard let next = replica.pendingMembers else { return [role] }
@@ -76,7 +80,7 @@ extension Scene {
 
   /// Returns wordings for a replica that is joining, leaving, spare or in an old epoch; nil for an
   /// up-to-date member.
-  private func outsideWords(_ replica: Replica) -> [String]? {
+  private func membershipWordings(_ replica: Replica) -> [String]? {
     guard world.settings.isReconfigurable else { return nil }
     let id: ReplicaID = replica.id
     if world.members.contains(id) {
@@ -86,18 +90,18 @@ extension Scene {
         ? ["still in epoch \(replica.view.epoch)", "in epoch \(replica.view.epoch)", "behind"]
         : ["not yet joined", "joining"]
     }
-    if replica.successors != nil { return ["handing over", "leaving"] }
+    if replica.successorsWithState != nil { return ["handing over", "leaving"] }
     return replica.lastExecuted > .zero ? ["has left", "left"] : ["spare"]
   }
 
   /// Returns a replica's view label, such as `view 0` or `changing to view 1`.
   func viewLabel(_ id: ReplicaID, width: Int) -> Span {
-    guard let stand = world.viewStatus(of: id) else { return Span("") }
-    let view: String = "\(formatter.terms.view) \(stand.view.name)"
+    guard let status = world.viewStatus(of: id) else { return Span("") }
+    let view: String = "\(formatter.terms.view) \(status.view.name)"
     // The title of a faulty primary names the fault instead of the role.
     let roles: [String] =
       world.isFaulty(id) && world.leads(id) ? ["\(view), \(formatter.terms.primary)"] : []
-    if stand.isActive || world.summary(of: id).isRecovering {
+    if status.isActive || world.summary(of: id).isRecovering {
       return Span(fitting(width, roles + [view]))
     }
     return Span(fitting(width, ["changing to \(view)", "to \(view)"]), Style(.viewChange, .bold))
@@ -107,7 +111,7 @@ extension Scene {
   /// partition.
   func partitionSide(of id: ReplicaID) -> Int? {
     guard linkConditions.first?.kind == .partitioned else { return nil }
-    return net.groups.firstIndex { $0.contains { $0.name == .replica(id) } }
+    return network.groups.firstIndex { $0.contains { $0.principal == .replica(id) } }
   }
 
   func style(ofSide index: Int) -> Style {
@@ -119,7 +123,7 @@ extension Scene {
   private func partitionLabel(_ id: ReplicaID, timeout: String?, width: Int) -> Span? {
     guard let index = partitionSide(of: id) else { return nil }
     let side: String = "side \(index + 1)"
-    let names: [String] = net.groups[index].map(\.name).uniqued().compactMap {
+    let names: [String] = network.groups[index].map(\.principal).uniqued().compactMap {
       if case .replica = $0 { "\($0)" } else { nil }
     }
     let members: String = names.joined(separator: " ")
@@ -127,7 +131,9 @@ extension Scene {
     return Span(fitting(width, adding(timeout, to: texts)), style(ofSide: index))
   }
 
-  func ownTimeout(of id: ReplicaID) -> String? { net.timeouts.first { $0.replica == id }?.text }
+  func customTimeoutText(of id: ReplicaID) -> String? {
+    network.timeouts.first { $0.replica == id }?.text
+  }
 
   private func adding(_ timeout: String?, to texts: [String]) -> [String] {
     timeout.map { timeout in [timeout, "T"].flatMap { end in texts.map { "\($0), \(end)" } } }
@@ -139,32 +145,33 @@ extension Scene {
   ///
   /// The label is empty if none of these applies.
   func linkLabel(_ id: ReplicaID, width: Int) -> [Span] {
-    let own: Principal = .replica(id)
-    let timeout: String? = ownTimeout(of: id)
+    let node: Principal = .replica(id)
+    let timeout: String? = customTimeoutText(of: id)
     if let side = partitionLabel(id, timeout: timeout, width: width) { return [side] }
     let conditions: [LinkCondition] = linkConditions.filter {
-      $0.links.contains { $0.from == own || $0.to == own }
+      $0.links.contains { $0.from == node || $0.to == node }
     }
-    guard let condition = conditions.gravest else {
+    guard let condition = conditions.mostSevere else {
       return timeout.map { [Span($0, Style(.notice, .bold))] } ?? []
     }
     let nodes: [Principal] =
       world.machines.map(Principal.replica) + world.clients.map { .client($0.id) }
-    let recipients: [Principal] = condition.links.filter { $0.from == own }.map(\.to)
-    let senders: [Principal] = condition.links.filter { $0.to == own }.map(\.from)
+    let recipients: [Principal] = condition.links.filter { $0.from == node }.map(\.to)
+    let senders: [Principal] = condition.links.filter { $0.to == node }.map(\.from)
     let isOutgoing: Bool = recipients.count >= senders.count && condition.kind != .partitioned
     let peers: [Principal] = nodes.filter((isOutgoing ? recipients : senders).contains)
-    let isAll: Bool = peers.count == nodes.count - 1
-    let names: String = isAll ? "all" : peers.map(\.description).joined(separator: " ")
-    let way: String = "\(isOutgoing ? "to" : "from") \(names)"
-    let word: String = condition.kind == .partitioned ? "cut off" : condition.word
+    let affectsAllPeers: Bool = peers.count == nodes.count - 1
+    let names: String = affectsAllPeers ? "all" : peers.map(\.description).joined(separator: " ")
+    let direction: String = "\(isOutgoing ? "to" : "from") \(names)"
+    let word: String = condition.kind == .partitioned ? "cut off" : condition.kindName
     let messages: String? = conditions.filter { $0.kind == condition.kind }.messagesLabel
-    let limited: [String] = messages.map { isAll ? [$0] : ["\($0) \(way)", $0] } ?? []
+    let messageSpecificTexts: [String] =
+      messages.map { affectsAllPeers ? [$0] : ["\($0) \(direction)", $0] } ?? []
     let texts: [String] =
       condition.kind == .partitioned
-      ? ["\(word) \(way)", condition.word, word]
-      : ["\(condition.text) \(way)"] + limited + [
-        "\(word) link \(way)", "\(word) \(way)", "\(word) links", word,
+      ? ["\(word) \(direction)", condition.kindName, word]
+      : ["\(condition.text) \(direction)"] + messageSpecificTexts + [
+        "\(word) link \(direction)", "\(word) \(direction)", "\(word) links", word,
         "links",
       ]
     return [

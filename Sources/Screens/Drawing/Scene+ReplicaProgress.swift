@@ -9,7 +9,7 @@ internal import Simulation
 extension Scene {
   /// The sequence numbers that the lesson currently highlights.
   var pointedSequences: [SequenceNumber] {
-    pointers.compactMap { if case .cell(_, _, let n) = $0 { n } else { nil } }
+    highlightTargets.compactMap { if case .milestone(_, _, let n) = $0 { n } else { nil } }
   }
 
   var pointedSequence: SequenceNumber? { pointedSequences.first }
@@ -18,14 +18,14 @@ extension Scene {
   ///
   /// In order of preference, it is the one that the lesson highlights, that of the last event, one
   /// with a conflict, or the one in progress.
-  var discussedSequence: SequenceNumber {
+  var focusedSequence: SequenceNumber {
     pointedSequence ?? eventSequence ?? world.sequenceInConflict ?? world.sequenceInProgress
   }
 
   private var eventSequence: SequenceNumber? {
-    for traceEvent in history.recent.last ?? [] {
+    for traceEvent in history.recentEvents.last ?? [] {
       if case .drop = traceEvent.kind { continue }
-      guard let message = traceEvent.kind.copy?.message, let n = message.sequence,
+      guard let message = traceEvent.kind.messageWithID?.message, let n = message.sequence,
         [.propose, .vote].contains(message.kind.role(in: settings.protocol))
       else { continue }
       return n > .zero && n <= world.lastSequence ? n : nil
@@ -69,11 +69,11 @@ extension Scene {
   /// Returns the request and its phase on one line or, for an equivocating primary, the conflicting
   /// requests it sent.
   func phaseLine(_ n: SequenceNumber, at id: ReplicaID, width: Int) -> [Span] {
-    let sides: [(digest: Digest, recipients: [ReplicaID])] = equivocation(at: n, by: id)
-    if !sides.isEmpty {
-      let badges: [Span] = Array(sides.map { [badge($0.digest)] }.joined(separator: [" and "]))
+    let proposals: [(digest: Digest, recipients: [ReplicaID])] = equivocation(at: n, by: id)
+    if !proposals.isEmpty {
+      let badges: [Span] = Array(proposals.map { [badge($0.digest)] }.joined(separator: [" and "]))
       return fitting(
-        width, [["sent "] + badges, badges, sides.map { badge($0.digest, padded: false) }])
+        width, [["sent "] + badges, badges, proposals.map { badge($0.digest, padded: false) }])
     }
     let progress: SequenceProgress = world.progress(of: n, at: id)
     let request: Span = badge(progress)
@@ -124,28 +124,30 @@ extension Scene {
   /// Returns the vote count for a replica's next checkpoint, or a note that its checkpoint is
   /// stable (§4.3).
   func checkpointLabel(_ id: ReplicaID, width: Int) -> Span? {
-    guard let own = world.pbft(id) else { return nil }
-    guard let next = world.nextCheckpoint(at: own) else {
+    guard let state = world.pbft(id) else { return nil }
+    guard let next = world.nextCheckpoint(at: state) else {
       // Keep showing a stable checkpoint until the replica executes another request.
-      guard own.low > .zero, own.low == own.lastExecuted else { return nil }
+      guard state.low > .zero, state.low == state.lastExecuted else { return nil }
       let names: [String] = [
-        "checkpoint \(own.low.number) stable", "checkpoint \(own.low.number)", "checkpoint",
+        "checkpoint \(state.low.number) stable", "checkpoint \(state.low.number)", "checkpoint",
       ]
       return Span(fitting(width, names.map { "\($0) \(text(glyphs.done))" } + [""]), .done)
     }
     let labels: [String] = ["checkpoint \(next.sequence.number)", "checkpoint"].map {
       voteLabel(VoteCount(.checkpoint, next.tally), width: .max, name: $0).text
     }
-    let others: [String] =
-      next.others > 0 ? labels.map { "\($0) \(text(glyphs.differs))\(next.others)" } : []
-    return Span(fitting(width, others + labels + ["checkpoint", ""]), Style(.upkeep))
+    let labelsWithMismatches: [String] =
+      next.conflictingCount > 0
+      ? labels.map { "\($0) \(text(glyphs.differs))\(next.conflictingCount)" } : []
+    return Span(
+      fitting(width, labelsWithMismatches + labels + ["checkpoint", ""]), Style(.maintenance))
   }
 
   /// Returns a one-line status for a replica: the votes it is collecting, a remark, or an
   /// equivocator's own phase.
   func quorumLabel(_ n: SequenceNumber, at id: ReplicaID, width: Int) -> Span {
     guard !world.isCrashed(id) else { return Span("") }
-    if let own = equivocatorPhase(n, at: id, width: width) { return own }
+    if let phase = equivocatorPhase(n, at: id, width: width) { return phase }
     return world.viewChangeVotes(at: id).map { voteLabel($0, width: width) }
       ?? detailLabel(world.progress(of: n, at: id), width: width) ?? readLabel(id, width: width)
       ?? checkpointLabel(id, width: width) ?? Span("")
@@ -160,14 +162,17 @@ extension Scene {
 
   /// The view-change timer as a bar that drains (§4.4); empty if it is not set.
   func timerBar(_ id: ReplicaID, width: Int) -> Span {
-    guard let alarm = viewChangeTimer(of: id) else { return Span("") }
-    let left: Int = max(alarm.due.microseconds - max(now, world.now).microseconds, 0)
-    let seconds: String = countdown(to: alarm.due)
+    guard let timer = viewChangeTimer(of: id) else { return Span("") }
+    let remainingMicroseconds: Int = max(
+      timer.due.microseconds - max(now, world.now).microseconds, 0)
+    let seconds: String = countdown(to: timer.due)
     let cells: Int = min(max(width - seconds.columns - 1, 0), 16)
-    let total: Int = max(world.wait(of: id).microseconds, left, 1)
+    let total: Int = max(world.currentTimeout(of: id).microseconds, remainingMicroseconds, 1)
     return Span(
-      bar((left * cells + total - 1) / total, of: cells, glyphs.time, glyphs.empty) + " " + seconds,
-      Style(.upkeep))
+      bar(
+        (remainingMicroseconds * cells + total - 1) / total, of: cells, glyphs.timerBar,
+        glyphs.empty) + " " + seconds,
+      Style(.maintenance))
   }
 
   /// Formats the time until `due`, such as `1.8s`.
@@ -186,9 +191,11 @@ extension Scene {
       width, ["watermarks \(low)-\(high)", "h \(low) H \(high)", "\(low)-\(high)"])
     let cells: Int = min(high - low, 10)
     guard cells > 0, label.columns + 1 + cells <= width else { return [Span(label)] }
-    let done: Int =
+    let filledCells: Int =
       min(max(world.lastExecuted(of: id).number - low, 0), high - low) * cells / (high - low)
-    return [Span(label + " "), Span(bar(done, of: cells, glyphs.tick, glyphs.empty), .quiet)]
+    return [
+      Span(label + " "), Span(bar(filledCells, of: cells, glyphs.tick, glyphs.empty), .quiet),
+    ]
   }
 
   private func bar(_ filled: Int, of count: Int, _ full: Unicode.Scalar, _ empty: Unicode.Scalar)

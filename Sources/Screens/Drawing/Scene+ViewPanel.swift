@@ -9,12 +9,12 @@ extension Scene {
   /// The highest entered view if a quorum is still active in it, or else the highest requested
   /// view.
   var prevailingView: View {
-    let (asked, entered): (View, View?) = world.highestViews
-    let working: Int = world.members.replicas.count { id in
+    let (requested, entered): (View, View?) = world.highestViews
+    let activeCount: Int = world.members.replicas.count { id in
       !world.isCrashed(id)
         && world.viewStatus(of: id).map { $0.isActive && $0.view == entered } == true
     }
-    return working >= settings.needs.quorum ? entered ?? asked : asked
+    return activeCount >= settings.needs.quorum ? entered ?? requested : requested
   }
 
   /// Returns the two panel widths that fit a view's number in block digits, the larger first.

@@ -25,13 +25,13 @@ final class Scene: SharedState {
 
   /// The simulation one step earlier; at the first step it equals `world`, so that nothing is
   /// marked as new.
-  private(set) lazy var before: World = lookups.previousWorld ?? world
-  private(set) lazy var formatter: EventFormatter = EventFormatter(world, rounds: true)
+  private(set) lazy var previousWorld: World = lookups.previousWorld ?? world
+  private(set) lazy var formatter: EventFormatter = EventFormatter(world, roundsTimes: true)
   private(set) lazy var inFlight: [Envelope] = world.inFlight
   private(set) lazy var pendingTimers: [PendingTimer] = world.pendingTimers
-  private(set) lazy var pendingTimersBefore: [PendingTimer] = before.pendingTimers
+  private(set) lazy var pendingTimersBefore: [PendingTimer] = previousWorld.pendingTimers
   /// The faults of the network.
-  private(set) lazy var net: NetworkSummary = NetworkSummary(world)
+  private(set) lazy var network: NetworkSummary = NetworkSummary(world)
   private(set) lazy var linkConditions: [LinkCondition] = world.linkConditions
   /// The displayed time, which lies between two events during an animation.
   private(set) lazy var now: Instant = shownInstant ?? world.now
@@ -43,7 +43,7 @@ final class Scene: SharedState {
   /// to digests.
   init(
     _ state: some SharedState, highlightsReplica: Bool = true, showing mirror: Mirror? = nil,
-    letters: DigestList? = nil
+    requestLabels: DigestList? = nil
   ) {
     history = mirror?.history ?? state.history
     world = history.world
@@ -52,7 +52,7 @@ final class Scene: SharedState {
       state.cursor, state.classroom, state.library, state.lookups
     )
     (glyphs, self.highlightsReplica) = (preferences.glyphs, highlightsReplica)
-    if let letters { formatter.digests = letters }
+    if let requestLabels { formatter.digests = requestLabels }
     guard let mirror else { return }
     (lookups.messages, lookups.previousWorld) = (mirror.messages, mirror.previousWorld)
     playback.motion = nil
@@ -62,10 +62,10 @@ final class Scene: SharedState {
   var settings: Settings { world.settings }
 
   /// Returns the label of a request digest, such as `A` or `null`.
-  func letter(_ digest: Digest) -> String { formatter.name(of: digest) }
+  func requestLabel(_ digest: Digest) -> String { formatter.name(of: digest) }
 
   /// Returns the label of a request digest for narrow spaces, with `-` for the null request.
-  func sign(_ digest: Digest) -> String {
+  func shortRequestLabel(_ digest: Digest) -> String {
     digest == Batch.null.digest ? "-" : formatter.name(of: digest)
   }
 
@@ -79,11 +79,11 @@ final class Scene: SharedState {
     case .request(let request): return request.description
     case .benign(let message):
       guard let n = message.sequence else { return formatter.short(message.view) }
-      return "\(n.number)" + (message.digest.map(sign) ?? "")
+      return "\(n.number)" + (message.digest.map(shortRequestLabel) ?? "")
     case .reply(let reply): return "\(reply.client)/\(reply.timestamp.number)"
     case .prePrepare, .prepare, .commit, .decided:
-      let number: String = message.sequence.map { "\($0.number)" } ?? ""
-      return number + (message.digest.map(sign) ?? "")
+      let sequence: String = message.sequence.map { "\($0.number)" } ?? ""
+      return sequence + (message.digest.map(shortRequestLabel) ?? "")
     case .viewChange(let change): return "\(change.view) P=\(change.preparedDigests.count)"
     case .newView(let newView): return "\(newView.view) O=\(newView.prePrepares.count)"
     case .checkpoint, .fetch, .data: return message.sequence.map { "\($0.number)" } ?? ""
@@ -111,29 +111,29 @@ final class Scene: SharedState {
 
   /// Returns the symbol for how a receiver handled a message: counted, stored, not needed or
   /// rejected.
-  func mark(_ finding: RuleResult) -> Span {
-    let mark = text(glyph(of: finding.mark))
-    return switch finding.mark {
-    case .counts: Span(mark, .done)
-    case .refused: Span(mark, .fault)
+  func mark(_ result: RuleResult) -> Span {
+    let mark = text(glyph(of: result.deliveryCategory))
+    return switch result.deliveryCategory {
+    case .counted: Span(mark, .done)
+    case .rejected: Span(mark, .fault)
     default: Span(mark, .quiet)
     }
   }
 
   /// Returns the symbol for a delivery status; `isRight` sets the direction of an in-flight
   /// arrowhead.
-  func glyph(of fate: DeliveryStatus.Category, isRight: Bool = true) -> Unicode.Scalar {
-    let ladder = glyphs.delivery
-    return switch fate {
-    case .onItsWay: isRight ? ladder.comingRight : ladder.comingLeft
-    case .held: ladder.held
-    case .counts: ladder.counts
-    case .kept: ladder.kept
-    case .late: ladder.late
-    case .refused: ladder.refused
-    case .lost: ladder.lost
-    case .withheld: ladder.withheld
-    case .unknown: ladder.unknown
+  func glyph(of status: DeliveryStatus.Category, isRight: Bool = true) -> Unicode.Scalar {
+    let symbols = glyphs.delivery
+    return switch status {
+    case .inFlight: isRight ? symbols.inFlightRight : symbols.inFlightLeft
+    case .held: symbols.held
+    case .counted: symbols.counted
+    case .kept: symbols.kept
+    case .late: symbols.late
+    case .rejected: symbols.refused
+    case .lost: symbols.lost
+    case .withheld: symbols.withheld
+    case .unknown: symbols.unknown
     case .absent: glyphs.empty
     }
   }
@@ -146,12 +146,12 @@ final class Scene: SharedState {
       "#\(envelope.id) \(name) from \(envelope.link.ends.from) to \(envelope.link.ends.to) \(arrival)"
   }
 
-  func style(of fate: DeliveryStatus.Category, _ style: Style) -> Style {
-    switch fate {
-    case .refused, .lost, .withheld: .fault
+  func style(of status: DeliveryStatus.Category, _ style: Style) -> Style {
+    switch status {
+    case .rejected, .lost, .withheld: .fault
     case .held: Style(.notice)
     case .late, .unknown, .absent: .quiet
-    case .onItsWay, .counts, .kept: style.bold
+    case .inFlight, .counted, .kept: style.bold
     }
   }
 
@@ -165,12 +165,12 @@ final class Scene: SharedState {
 
 extension String {
   /// Returns the string padded with leading spaces to a width in columns.
-  func right(_ width: Int) -> String {
+  func rightAligned(_ width: Int) -> String {
     String(repeating: " ", count: max(0, width - columns)) + self
   }
 
   /// Returns the string padded with trailing spaces to a width in columns.
-  func left(_ width: Int) -> String {
+  func leftAligned(_ width: Int) -> String {
     self + String(repeating: " ", count: max(0, width - columns))
   }
 }

@@ -10,8 +10,8 @@ struct ScreenLayout {
 
   init(_ size: Size) {
     let (top, underHeader) = Region(size: size).split(top: 1)
-    let (names, below) = underHeader.split(top: size.rows >= 22 ? 1 : 0)
-    tabBar = names
+    let (tabRow, below) = underHeader.split(top: size.rows >= 22 ? 1 : 0)
+    tabBar = tabRow
     let (bottom, middle) = below.split(bottom: 1)
     let (line, rest) = middle.split(bottom: 1)
     (header, body, timeline, footer) = (top, rest, line, bottom)
@@ -43,53 +43,57 @@ struct BodyLayout {
   /// the bottom up.
   let lesson, next, commentary, watched: Region
   /// The remaining region, which the tab fills and a window may cover.
-  let above: Region
+  let tabArea: Region
   /// The last rows of `tabArea`, on the tabs that list the messages in flight.
   let inFlight: Region
   /// The part of `tabArea` above the list of messages in flight.
-  let rest: Region
+  let tabContent: Region
 
   /// Divides the screen at its current size, or at the smallest size if that is not known yet.
   init(_ scene: Scene) {
-    let region: Region = ScreenLayout(scene.display.size.isEmpty ? leastSize : scene.display.size)
-      .body
+    let region: Region = ScreenLayout(
+      scene.display.size.isEmpty ? minimumScreenSize : scene.display.size
+    )
+    .body
     var rest: Region = region
-    func take(_ rows: Int) -> Region {
-      let (bottom, others): (Region, Region) = rest.split(bottom: rows)
-      rest = others
+    func takeBottomRows(_ rows: Int) -> Region {
+      let (bottom, remainder): (Region, Region) = rest.split(bottom: rows)
+      rest = remainder
       return bottom
     }
     let (isTall, isShort): (Bool, Bool) = (region.rows >= 25, region.rows < 19)
-    let isAsking: Bool = scene.activeQuestion?.isRevealed == false
+    let hasOpenQuestion: Bool = scene.activeQuestion?.isRevealed == false
     let isReduced: Bool = scene.display.isBig || scene.display.isZoomed
-    lesson = take(
+    lesson = takeBottomRows(
       LessonDrawing(scene: scene).lessonRows(
-        region.columns, atMost: isTall ? 4 : region.rows >= 17 ? 3 : 2, inAll: region.rows / 3))
+        region.columns, narrationLimit: isTall ? 4 : region.rows >= 17 ? 3 : 2,
+        totalLimit: region.rows / 3))
     // The next event could give away the answer to a question.
-    next = take(scene.display.showsDetails && !isAsking ? 1 : 0)
+    next = takeBottomRows(scene.display.showsDetails && !hasOpenQuestion ? 1 : 0)
     let hasLesson: Bool = lesson.rows > 0
-    let usual: Int =
-      isAsking || scene.display.isZoomed || isShort && hasLesson || region.rows < 15 ? 2 : 3
-    commentary = take(
+    let minCommentaryRows: Int =
+      hasOpenQuestion || scene.display.isZoomed || isShort && hasLesson || region.rows < 15 ? 2 : 3
+    commentary = takeBottomRows(
       max(
-        usual,
+        minCommentaryRows,
         2
           + min(
             CommentaryDrawing(scene: scene).remarkRows(region.columns), isTall ? 4 : isShort ? 1 : 3
           )))
-    watched = take(min(scene.history.watched.count, isShort || isReduced ? 1 : isTall ? .max : 2))
-    above = rest
+    watched = takeBottomRows(
+      min(scene.history.watchExpressions.count, isShort || isReduced ? 1 : isTall ? .max : 2))
+    tabArea = rest
     let listsMessages: Bool =
       scene.display.showsDetails || scene.tab == .ladder
       || scene.tab != .network
-        && (scene.cursor.focus == .messages || !scene.pointedMessages.isEmpty)
+        && (scene.cursor.focus == .messages || !scene.highlightedMessageIDs.isEmpty)
     // The zoomed Cluster tab is itself a list of the messages, and the Network tab labels them.
     let showsSelectedCopy: Bool =
       scene.cursor.focus == .messages && scene.tab != .network
       && !(scene.tab == .cluster && scene.display.isZoomed)
-    inFlight = take(
+    inFlight = takeBottomRows(
       !listsMessages || isReduced && !showsSelectedCopy ? 0 : region.rows >= 39 ? 3 : isTall ? 2 : 1
     )
-    self.rest = rest
+    self.tabContent = rest
   }
 }

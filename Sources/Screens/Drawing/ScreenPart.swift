@@ -8,24 +8,24 @@ package struct ScreenPart {
   package let name: String
   package let region: Region
   /// Whether the part covers parts drawn earlier, as a window does.
-  package let isOver: Bool
+  package let isOverlay: Bool
   private let click: (Position) -> ClickTarget?
   private let paint: (inout CellBuffer) -> Void
 
   init(
-    _ name: String, _ region: Region, isOver: Bool = false,
+    _ name: String, _ region: Region, isOverlay: Bool = false,
     click: @escaping (Position) -> ClickTarget? = { _ in nil },
     paint: @escaping (inout CellBuffer) -> Void
   ) {
     self.name = name
     self.region = region
-    self.isOver = isOver
+    self.isOverlay = isOverlay
     self.click = click
     self.paint = paint
   }
 
   /// A copy of this part that ignores clicks.
-  var withoutClicks: ScreenPart { ScreenPart(name, region, isOver: isOver, paint: paint) }
+  var withoutClicks: ScreenPart { ScreenPart(name, region, isOverlay: isOverlay, paint: paint) }
 
   /// Draws the part into its region of the buffer.
   package func draw(_ buffer: inout CellBuffer) { paint(&buffer) }

@@ -6,7 +6,7 @@ extension Size {
 
   /// The error text for an invalid screen size, which gives the expected format and range.
   package static var screenAdvice: String {
-    "expected columns and rows like 100x28, from \(leastBigSize.columns)x\(leastBigSize.rows) "
+    "expected columns and rows like 100x28, from \(minimumBigModeSize.columns)x\(minimumBigModeSize.rows) "
       + "to \(largestScreen.columns)x\(largestScreen.rows)"
   }
 
@@ -15,8 +15,9 @@ extension Size {
     let sides: [Int] = text.split(separator: "x", omittingEmptySubsequences: false).compactMap {
       Int($0)
     }
-    guard sides.count == 2, (leastBigSize.columns...Self.largestScreen.columns).contains(sides[0]),
-      (leastBigSize.rows...Self.largestScreen.rows).contains(sides[1])
+    guard sides.count == 2,
+      (minimumBigModeSize.columns...Self.largestScreen.columns).contains(sides[0]),
+      (minimumBigModeSize.rows...Self.largestScreen.rows).contains(sides[1])
     else { return nil }
     self.init(columns: sides[0], rows: sides[1])
   }

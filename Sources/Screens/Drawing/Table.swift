@@ -10,7 +10,7 @@ struct Table {
     let cells: [Span]
     /// The column's priority for being dropped from a table that is too wide: highest first, and 0
     /// means never.
-    var spare = 0
+    var dropPriority = 0
   }
 
   private let columns: [Column]
@@ -21,10 +21,10 @@ struct Table {
     var columns = columns.filter { column in column.cells.contains { !$0.text.isEmpty } }
     var gap = 2
     func isTooWide() -> Bool { columns.reduce(-gap) { $0 + $1.width + gap } > width }
-    while isTooWide(), let most = columns.map(\.spare).max(), most > 0,
-      let place = columns.lastIndex(where: { $0.spare == most })
+    while isTooWide(), let highestPriority = columns.map(\.dropPriority).max(), highestPriority > 0,
+      let columnIndex = columns.lastIndex(where: { $0.dropPriority == highestPriority })
     {
-      columns.remove(at: place)
+      columns.remove(at: columnIndex)
     }
     if isTooWide() { gap = 1 }
     if isTooWide() {
@@ -35,20 +35,22 @@ struct Table {
   }
 
   var heading: [Span] {
-    columns.indices.map { Span(columns[$0].heading.left(room($0)), Style(.label, .bold)) }
+    columns.indices.map {
+      Span(columns[$0].heading.leftAligned(paddedWidth($0)), Style(.label, .bold))
+    }
   }
 
   /// Returns one row, with each cell padded by unstyled spaces.
   func row(_ index: Int) -> [Span] {
-    columns.indices.flatMap { place in
-      let cell = columns[place].cells[index]
-      return [cell, Span("".left(room(place) - cell.columns))]
+    columns.indices.flatMap { columnIndex in
+      let cell = columns[columnIndex].cells[index]
+      return [cell, Span("".leftAligned(paddedWidth(columnIndex) - cell.columns))]
     }
   }
 
   /// Returns the width of a column, including the gap before the next column.
-  private func room(_ place: Int) -> Int {
-    columns[place].width + (place == columns.count - 1 ? 0 : gap)
+  private func paddedWidth(_ columnIndex: Int) -> Int {
+    columns[columnIndex].width + (columnIndex == columns.count - 1 ? 0 : gap)
   }
 }
 

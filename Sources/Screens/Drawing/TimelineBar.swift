@@ -47,31 +47,31 @@ enum TimelineMark: Hashable {
   case checkpoint, viewChange, fork
   /// The last view that was entered in the cell.
   case view(Int)
-  case note, fault, violation, here
+  case note, fault, violation, currentStep
 }
 
 /// Chooses the marks to draw on the timeline of one branch.
 struct TimelinePainter {
   let history: History
-  let line: [BranchSegment]
+  let segments: [BranchSegment]
   private let notes: [Int]
   private let forks: [Int]
 
   init(_ history: History, branch: Int) {
     self.history = history
-    line = history.line(of: branch)
-    notes = history.notes(along: line).map(\.step)
-    forks = history.forks(along: line)
+    segments = history.path(of: branch)
+    notes = history.notes(along: segments).map(\.step)
+    forks = history.forks(along: segments)
   }
 
   /// Returns the highest-priority mark for a range of steps, ignoring the current step.
   func mark(in steps: ClosedRange<Int>) -> TimelineMark? {
-    let marks = history.marks(in: steps, along: line)
+    let marks = history.marks(in: steps, along: segments)
     if marks.contains(.violation) { return .violation }
     if marks.contains(.fault) { return .fault }
     if Self.isAny(of: notes, in: steps) { return .note }
-    if marks.contains(.view), let view = history.viewEntered(in: steps, along: line) {
-      return .view(view.place)
+    if marks.contains(.view), let view = history.viewEntered(in: steps, along: segments) {
+      return .view(view.numberInEpoch)
     }
     if Self.isAny(of: forks, in: steps) { return .fork }
     if marks.contains(.viewChange) { return .viewChange }

@@ -17,7 +17,7 @@ extension CommentaryDrawing {
       return ["`\(command.text)` was skipped because it no longer applies."]
     }
     guard step > 0 else {
-      return (isRefusing ? [] : [hinting("Nothing has happened yet; ", .begin)])
+      return (isShowingError ? [] : [appendingHint("Nothing has happened yet; ", .begin)])
         + ["Nothing has happened yet."]
     }
     return Narrator(world).sentences(history.traceEvents(of: step))
@@ -30,23 +30,25 @@ extension CommentaryDrawing {
     case .wait: return ["Time passes."]
     case .skipped(let command):
       return ["`\(command.text)` will be skipped because it no longer applies."]
-    case .command(let given): command = given
+    case .command(let recorded): command = recorded
     case .steps: break
     case nil:
       guard world.next == nil else { break }
       let idle: String = "no events are pending"
-      return [scene.hasOpenTask || !hasHint ? idle : hinting(idle + "; ", idleHint)]
+      return [scene.hasOpenTask || !hasHint ? idle : appendingHint(idle + "; ", idleHint)]
     }
     var future: World = world
     guard let event = try? future.perform(command) else { return ["nothing"] }
     return Narrator(future).sentences(event).map { "\(future.now.rounded) s  \($0)" }
   }
 
-  var awaited: [String] {
-    let things: [String] = Narrator(world, suggestsCommands: !scene.hasOpenTask).awaited
-    guard things.isEmpty else { return things.map { "Waiting for \($0)" } }
+  var waitingTexts: [String] {
+    let wordings: [String] = Narrator(world, suggestsCommands: !scene.hasOpenTask)
+      .awaitedDescriptions
+    guard wordings.isEmpty else { return wordings.map { "Waiting for \($0)" } }
     let idle: String = "No client is waiting"
-    return scene.lesson == nil && !hasHintAbove ? [hinting(idle + "; ", .request), idle] : [idle]
+    return scene.lesson == nil && !hasHintAbove
+      ? [appendingHint(idle + "; ", .request), idle] : [idle]
   }
 
   /// Whether the hint on what to do next goes in the next-event row; outside a lesson, it goes in a
@@ -55,18 +57,20 @@ extension CommentaryDrawing {
 
   /// Whether an error or the text for step 0 already shows a hint; the screen shows only one hint
   /// at a time.
-  private var hasHintAbove: Bool { isRefusing || world.step == 0 && scene.lesson?.isOver != false }
+  private var hasHintAbove: Bool {
+    isShowingError || world.step == 0 && scene.lesson?.isOver != false
+  }
 
-  private var isRefusing: Bool { !display.isPlainMode && notice?.isRefusal == true }
+  private var isShowingError: Bool { !display.isPlainMode && notice?.isError == true }
 
   private var idleHint: NextStepHint {
     scene.lesson?.isOver == false ? .nextStop : .requestOrCommand
   }
 
   /// Appends a hint to a text, naming the keys as the user has bound them.
-  private func hinting(_ text: String, _ hint: NextStepHint) -> String {
-    let whole: String = text + scene.ascii(scene.hint(hint))
-    return display.isPlainMode ? whole : scene.keys.translated(whole)
+  private func appendingHint(_ text: String, _ hint: NextStepHint) -> String {
+    let combined: String = text + scene.ascii(scene.hint(hint))
+    return display.isPlainMode ? combined : scene.keys.translated(combined)
   }
 }
 
@@ -80,8 +84,10 @@ extension CommentaryDrawing {
     ]
     lines.append("\(scene.cluster.replicaCount) replicas, \(scene.views.spoken)")
     lines.append(formatter.sentence(world.guarantee))
-    let off = settings.takenAway
-    if !off.isEmpty { lines.append("disabled rules: \(off.map(\.name).joined(separator: ", "))") }
+    let disabledRules = settings.rulesDisabledByUser
+    if !disabledRules.isEmpty {
+      lines.append("disabled rules: \(disabledRules.map(\.name).joined(separator: ", "))")
+    }
     lines.append(
       world.gravestViolation.map { "VIOLATED: \(formatter.sentence($0))" }
         ?? "safe: no invariant is violated")
@@ -100,11 +106,11 @@ extension CommentaryDrawing {
     if display.isPlainMode {
       return ["next: \(command.text), as you did before; type `retract` to go on without it"]
     }
-    let (again, without): (String, String) = (scene.key(.skip(1)), scene.key(.retract))
+    let (repeatKey, skipKey): (String, String) = (scene.key(.skip(1)), scene.key(.retract))
     return [
-      "Next: \(command.text), as you did before. \(again) repeats it, \(without) goes on without it.",
-      "Next: \(command.text). \(again) repeats it, \(without) goes on without it.",
-      "Next: \(command.text). \(without) skips it.",
+      "Next: \(command.text), as you did before. \(repeatKey) repeats it, \(skipKey) goes on without it.",
+      "Next: \(command.text). \(repeatKey) repeats it, \(skipKey) goes on without it.",
+      "Next: \(command.text). \(skipKey) skips it.",
     ]
   }
 }

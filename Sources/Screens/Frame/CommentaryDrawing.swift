@@ -17,7 +17,7 @@ struct CommentaryDrawing: Drawing {
         guard layout.next.rows > 0 else { return }
         let next: String = fitting(
           layout.next.columns - Scene.indent - 2, nextEvent(hasHint: hasHintInNextEvent))
-        scene.drawNamed(&$0, layout.next, "next", [Span(next, .quiet)])
+        scene.drawLabelled(&$0, layout.next, "next", [Span(next, .quiet)])
       },
       ScreenPart("commentary", layout.commentary) {
         let region: Region = layout.commentary.inset(horizontally: 1)
@@ -30,51 +30,53 @@ struct CommentaryDrawing: Drawing {
   /// Returns the lines that fit, in priority order: a notice, a violation, a note, the last event
   /// and the wait reason.
   private func commentary(_ size: Size) -> [[Span]] {
-    var free: Int = size.rows
-    func take(_ spans: [Span], leaving reserved: Int = 0) -> [[Span]] {
+    var freeRows: Int = size.rows
+    func allocateRows(_ spans: [Span], leaving reserved: Int = 0) -> [[Span]] {
       let lines: [[Span]] = scene.wrap(
-        spans, Size(columns: size.columns, rows: max(free - reserved, min(free, 1))))
-      free -= lines.count
+        spans, Size(columns: size.columns, rows: max(freeRows - reserved, min(freeRows, 1))))
+      freeRows -= lines.count
       return lines
     }
-    let answer: [[Span]] = take(answer(size.columns))
+    let noticeLines: [[Span]] = allocateRows(noticeSpans(size.columns))
     // Reserve a row for the last event, however long the violation and the note are.
-    let remarks: [[Span]] = take(violation, leaving: 1) + take(note, leaving: 1)
+    let remarks: [[Span]] = allocateRows(violation, leaving: 1) + allocateRows(note, leaving: 1)
     // Hide the wait reason if it could reveal the answer to a question, or if the View change tab
     // already shows it.
-    let isInTable: Bool =
-      scene.tab == .viewChange && world.highestViews.asked != world.highestViews.entered
-    let showsAwaited: Bool = scene.activeQuestion?.isRevealed != false && !isInTable
-    let rows: Int = max(free - (showsAwaited ? 1 : 0), 1)
+    let isShownByTab: Bool =
+      scene.tab == .viewChange && world.highestViews.requested != world.highestViews.entered
+    let showsWaitReason: Bool = scene.activeQuestion?.isRevealed != false && !isShownByTab
+    let rows: Int = max(freeRows - (showsWaitReason ? 1 : 0), 1)
     let sentences: [[Span]] = lastEvent.map { [Span($0, .plain.bold)] }
     let suffix: [Span] =
-      scene.playback.skipped == 0 ? [] : [Span(" (\(scene.playback.skipped) skipped)", .quiet)]
+      scene.playback.skippedEventCount == 0
+      ? [] : [Span(" (\(scene.playback.skippedEventCount) skipped)", .quiet)]
     let sentence: [Span] =
       sentences.first { ($0 + suffix).wrapped(width: size.columns).count <= rows } ?? sentences.last
       ?? []
     let hasSpareRow: Bool =
-      scene.playback.skipped > 0 && sentence.wrapped(width: size.columns).count < rows
+      scene.playback.skippedEventCount > 0 && sentence.wrapped(width: size.columns).count < rows
     let event: [[Span]] =
       hasSpareRow
-      ? take([Span("(\(scene.playback.skippedText))", .quiet)]) + take(sentence)
-      : take(sentence + suffix)
-    return answer + remarks + event
-      + (showsAwaited && free > 0 ? take([Span(fitting(size.columns, awaited))]) : [])
+      ? allocateRows([Span("(\(scene.playback.skippedText))", .quiet)]) + allocateRows(sentence)
+      : allocateRows(sentence + suffix)
+    return noticeLines + remarks + event
+      + (showsWaitReason && freeRows > 0
+        ? allocateRows([Span(fitting(size.columns, waitingTexts))]) : [])
   }
 
   /// Returns the current notice or progress text or, if there is none, the command that the next
   /// step would repeat.
-  private func answer(_ columns: Int) -> [Span] {
+  private func noticeSpans(_ columns: Int) -> [Span] {
     guard let notice = progress ?? notice else {
-      return scene.lookups.lookedUp.map {
+      return scene.lookups.scannedStep.map {
         [Span("searching the history: step \($0) of \(history.step)", Style(.notice))]
       }
         ?? (scene.isRunning || scene.upcomingCommand == nil
           ? [] : [Span(fitting(columns, upcomingCommandOffer), Style(.notice))])
     }
-    let mark: String = notice.isRefusal ? "\(text(glyphs.refused)) " : ""
+    let mark: String = notice.isError ? "\(text(glyphs.refused)) " : ""
     let words: String = notice.isQuoting ? notice.text : scene.keys.translated(notice.text)
-    return [Span(mark + words, notice.isRefusal ? .fault : Style(.notice))]
+    return [Span(mark + words, notice.isError ? .fault : Style(.notice))]
   }
 
   private var note: [Span] {

@@ -18,7 +18,7 @@ struct InFlightDrawing: Drawing {
       ScreenPart(
         "in flight", region,
         click: { position in
-          messagePlaces(region).first {
+          messageLayout(region).first {
             region.contains($0.region.origin) && $0.region.contains(position)
           }
           .map { .message($0.envelope.id) }
@@ -37,60 +37,63 @@ struct InFlightDrawing: Drawing {
     buffer.put(
       heading, at: region.origin.moved(right: 1),
       style: isFocused ? Style(.focus) : Style(.label, .bold))
-    let places = messagePlaces(region)
+    let entries = messageLayout(region)
     let earlier = earlierMessages
-    for place in places where region.contains(place.region.origin) {
-      let item = changed(place.item, place.envelope, earlier)
+    for entry in entries where region.contains(entry.region.origin) {
+      let item = markingChanges(entry.item, entry.envelope, earlier)
       buffer.put(
-        item, at: place.region.origin, maxWidth: place.region.columns, ellipsis: glyphs.ellipsis)
-      if isFocused, place.envelope.id == scene.listedCopy?.id {
-        buffer.restyle(place.region) { $0.reverse }
+        item, at: entry.region.origin, maxWidth: entry.region.columns, ellipsis: glyphs.ellipsis)
+      if isFocused, entry.envelope.id == scene.selectedInFlightMessage?.id {
+        buffer.restyle(entry.region) { $0.reverse }
       }
     }
-    if let last = places.last, last.region.y >= region.endY {
+    if let last = entries.last, last.region.y >= region.endY {
       buffer.put([Span(text(glyphs.ellipsis), .quiet)], endingAt: region.endX, y: region.endY - 1)
     }
   }
 
   /// Lays out all messages in flight; those scrolled out of view get positions above or below the
   /// region.
-  func messagePlaces(_ region: Region) -> [(envelope: Envelope, item: [Span], region: Region)] {
+  func messageLayout(_ region: Region) -> [(envelope: Envelope, item: [Span], region: Region)] {
     let indent = Self.listIndent
-    let room = max(region.columns - indent - 1, 0)
-    var places: [(envelope: Envelope, item: [Span], row: Int, x: Int)] = []
+    let availableWidth = max(region.columns - indent - 1, 0)
+    var entries: [(envelope: Envelope, item: [Span], row: Int, x: Int)] = []
     var (row, x) = (0, 0)
     for envelope in scene.inFlight {
       let item = item(envelope, isNext: envelope.id == scene.inFlight.first?.id)
-      if x > 0, x + item.columns > room { (row, x) = (row + 1, 0) }
-      places.append((envelope, item, row, x))
+      if x > 0, x + item.columns > availableWidth { (row, x) = (row + 1, 0) }
+      entries.append((envelope, item, row, x))
       x += item.columns + 2
     }
-    let wanted =
-      scene.cursor.focus == .messages ? scene.listedCopy?.id : scene.pointedMessages.first
-    let chosen = wanted.flatMap { wanted in places.first { $0.envelope.id == wanted } }
-    let firstRow = chosen.map { max(0, $0.row - region.rows + 1) } ?? 0
-    return places.map { place in
-      let columns = min(place.item.columns, room - place.x)
+    let targetID =
+      scene.cursor.focus == .messages
+      ? scene.selectedInFlightMessage?.id : scene.highlightedMessageIDs.first
+    let targetEntry = targetID.flatMap { id in entries.first { $0.envelope.id == id } }
+    let firstRow = targetEntry.map { max(0, $0.row - region.rows + 1) } ?? 0
+    return entries.map { entry in
+      let columns = min(entry.item.columns, availableWidth - entry.x)
       let area = Region(
-        x: region.x + indent + place.x, y: region.y + place.row - firstRow, columns: columns,
+        x: region.x + indent + entry.x, y: region.y + entry.row - firstRow, columns: columns,
         rows: 1)
-      return (place.envelope, place.item, area)
+      return (entry.envelope, entry.item, area)
     }
   }
 
   /// The messages that were in flight one step earlier, by ID.
   private var earlierMessages: [Int: Envelope] {
-    Dictionary(scene.before.inFlight.map { ($0.id, $0) }) { first, _ in first }
+    Dictionary(scene.previousWorld.inFlight.map { ($0.id, $0) }) { first, _ in first }
   }
 
   /// Underlines the ID of a new message, or the parts of an existing message's entry that the last
   /// step changed.
-  private func changed(_ item: [Span], _ envelope: Envelope, _ earlier: [Int: Envelope]) -> [Span] {
-    guard let was = earlier[envelope.id] else {
+  private func markingChanges(_ item: [Span], _ envelope: Envelope, _ earlier: [Int: Envelope])
+    -> [Span]
+  {
+    guard let previousEnvelope = earlier[envelope.id] else {
       return [Span(item[0].text, item[0].style.changed(if: true))] + item.dropFirst()
     }
-    return zip(item, self.item(was, isNext: false)).map { now, then in
-      Span(now.text, now.style.changed(if: now.text != then.text))
+    return zip(item, self.item(previousEnvelope, isNext: false)).map { current, previous in
+      Span(current.text, current.style.changed(if: current.text != previous.text))
     }
   }
 
@@ -106,7 +109,7 @@ struct InFlightDrawing: Drawing {
       Span(" \(envelope.link.ends.from)\(arrow)\(envelope.link.ends.to) "),
       Span(message.kind.rawValue + message.qualifier, style),
       Span(
-        message.requestDigest.map { " " + scene.letter($0) } ?? "",
+        message.requestDigest.map { " " + scene.requestLabel($0) } ?? "",
         Style(scene.role(of: message.requestDigest))
       ), Span(" "), Span(due, .quiet),
     ]

@@ -13,7 +13,7 @@ package enum Action: Hashable, Sendable {
   case first, last
   /// Goes to the lesson's next stop, or with -1 to the previous one; outside a lesson, steps by one
   /// event.
-  case turn(Int)
+  case pageBy(Int)
   /// Jumps to the next or previous occurrence of a target, such as a new view.
   case next(NavigationTarget), previous(NavigationTarget)
   /// Moves this many cells along the timeline bar; a negative count moves back.
@@ -28,7 +28,7 @@ package enum Action: Hashable, Sendable {
   /// Opens the window that compares two branches side by side.
   case compare
   /// Opens the menu of events to jump to.
-  case places
+  case jumpMenu
   /// Opens the list of invariants.
   case invariants
   /// Searches for a violation of agreement.
@@ -40,7 +40,7 @@ package enum Action: Hashable, Sendable {
   /// Opens the list of exercises.
   case exercises
   /// Prompts for the number of students who chose each answer.
-  case hands
+  case showOfHands
   /// Opens the prompt to add a note to the current step.
   case note
   case runOrPause, runBackOrPause, runFromStart, faster, slower, nextBranch
@@ -70,7 +70,7 @@ package enum Action: Hashable, Sendable {
   /// Drops all copies of the selected message, including future retransmissions.
   case dropResent
   /// An action that one particular tab defines and handles.
-  indirect case own(AnyTabAction)
+  indirect case tabSpecific(AnyTabAction)
   // Appearance
   /// Toggles between showing only the selected pane and showing all panes.
   case zoom
@@ -83,7 +83,7 @@ package enum Action: Hashable, Sendable {
   case theme, glyphs
   // General actions
   /// Saves a screenshot as SVG and as text.
-  case picture
+  case screenshot
   /// Toggles whether the program captures the mouse.
   case mouse
   /// Starts or leaves the introductory tour.
@@ -95,7 +95,7 @@ package enum Action: Hashable, Sendable {
 
 extension Action {
   /// Whether the action applies to in-flight copies of the selected message.
-  var isForCopies: Bool {
+  var actsOnMessage: Bool {
     switch self {
     case .deliver, .drop, .hold, .deliverAll, .dropAll, .holdAll, .dropResent: true
     default: false
@@ -106,7 +106,7 @@ extension Action {
   var needsSelection: Bool {
     switch self {
     case .crash, .restart, .equivocate, .silence, .delay, .fire, .members: true
-    default: isForCopies
+    default: actsOnMessage
     }
   }
 }
@@ -123,12 +123,12 @@ package enum UpdateEffect: Hashable, Sendable {
   /// Load the session in this file, stopping before line `toLine` if that is given.
   case load(String, toLine: Int?)
   /// Save a screenshot as SVG and as text.
-  case picture
+  case screenshot
   /// Turn mouse capture on or off.
   case mouse(Bool)
   /// Replace the current session with the scenario of this name or path.
   case open(String)
   /// Replace the current session with a new cluster of this configuration.
-  case begin(Configuration)
+  case startCluster(Configuration)
   case quit
 }

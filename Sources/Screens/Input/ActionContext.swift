@@ -12,24 +12,26 @@ struct ActionContext {
   var display: Display
   var notice: Notice?
   /// The step that a tab's own scan of the history has reached.
-  var scanned: Int = .max
+  var scannedStep: Int = .max
   fileprivate var followUps: [FollowUp] = []
 
   var world: World { scene.world }
   var history: History { scene.history }
   var layout: BodyLayout { BodyLayout(scene) }
 
-  mutating func refuse(_ reason: String) { notice = Notice(refusal: reason) }
+  mutating func refuse(_ reason: String) { notice = Notice(error: reason) }
   mutating func request(_ followUps: FollowUp...) { self.followUps += followUps }
 
   /// Returns a list index moved by `distance` and clamped to the list; if it cannot move, a notice
   /// explains why.
-  mutating func moved(_ place: Int, by distance: Int, of count: Int, _ word: String) -> Int {
-    let next = min(max(place + distance, 0), count - 1)
-    if next == place {
+  mutating func movedIndex(_ index: Int, by distance: Int, of count: Int, _ itemName: String) -> Int
+  {
+    let next = min(max(index + distance, 0), count - 1)
+    if next == index {
       notice = Notice(
-        refusal: count == 1
-          ? "there is only one \(word)" : "this is the \(distance < 0 ? "first" : "last") \(word)")
+        error: count == 1
+          ? "there is only one \(itemName)"
+          : "this is the \(distance < 0 ? "first" : "last") \(itemName)")
     }
     return next
   }
@@ -73,12 +75,12 @@ extension Model {
     // history.
     do {
       var context = ActionContext(
-        scene: Scene(isPlain ? plain : self), cursor: cursor, display: display, notice: notice)
+        scene: Scene(isPlain ? plainModel : self), cursor: cursor, display: display, notice: notice)
       body(&self, &context)
       (cursor, display, notice) = (context.cursor, context.display, context.notice)
-      (followUps, scanned) = (context.followUps, context.scanned)
+      (followUps, scanned) = (context.followUps, context.scannedStep)
     }
-    lookups.note(scanned, in: history)
+    lookups.recordProgress(scanned, in: history)
     return followUps.map { perform(followUp: $0) }.last ?? .none
   }
 
@@ -98,7 +100,7 @@ extension Model {
     case .setSpeed(let speed): preferences.speed = speed
     case .open(let opened): window = opened
     case .closeWindow: overlay = nil
-    case .prompt(let text): open(text)
+    case .prompt(let text): openPrompt(text)
     case .effect(let effect): return effect
     }
     return .none

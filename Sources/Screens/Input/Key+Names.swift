@@ -15,7 +15,8 @@ extension Key {
   }
 
   /// A description of the bindable keys, for error messages.
-  static let own = "one character, space, F2 to F12, or Ctrl and a letter as in Ctrl-A"
+  static let bindableKeysDescription =
+    "one character, space, F2 to F12, or Ctrl and a letter as in Ctrl-A"
 
   /// Parses a key name such as `x`, `space`, `F5` or `Ctrl-A`; returns nil for any other text.
   package init?(word: String) {
@@ -38,7 +39,7 @@ extension Key {
   }
 
   /// The reason why the key cannot be rebound; nil if it can.
-  var obstacle: String? {
+  var reservedReason: String? {
     switch self {
     case .character(let character) where character.isASCII && character.isNumber:
       "digits always select replicas"

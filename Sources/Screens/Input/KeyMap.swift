@@ -8,21 +8,21 @@ package struct KeyMap: Sendable {
   /// All bindings, in the order in which the help lists them.
   package private(set) var table: [KeyBinding]
   private var actions: [Key: Action] = [:]
-  private var pageActions: [Tab: [Key: Action]] = [:]
+  private var tabActions: [Tab: [Key: Action]] = [:]
   /// Maps each key that the user has bound to the default key with the same action.
-  private var standing: [Key: Key] = [:]
+  private var defaultKeys: [Key: Key] = [:]
 
   init(_ table: [KeyBinding]) {
     self.table = table
-    settle()
+    rebuildLookupTables()
   }
 
-  private mutating func settle() {
-    (actions, pageActions) = ([:], [:])
+  private mutating func rebuildLookupTables() {
+    (actions, tabActions) = ([:], [:])
     for entry in table {
       for key in entry.keys {
-        if let page = entry.group.tab {
-          pageActions[page, default: [:]][key] = entry.action
+        if let tab = entry.group.tab {
+          tabActions[tab, default: [:]][key] = entry.action
         } else {
           actions[key] = entry.action
         }
@@ -31,11 +31,11 @@ package struct KeyMap: Sendable {
   }
 
   /// Returns the action of a key on a tab.
-  package func action(for key: Key, on page: Tab = .cluster) -> Action? {
+  package func action(for key: Key, on tab: Tab = .cluster) -> Action? {
     if case .character(let digit) = key, digit.isASCII, let number = digit.wholeNumberValue {
       return .focus(number)
     }
-    return pageActions[page]?[key] ?? actions[key]
+    return tabActions[tab]?[key] ?? actions[key]
   }
 
   /// Returns the first binding for an action.
@@ -43,10 +43,10 @@ package struct KeyMap: Sendable {
 
   /// Translates a user-bound key to its default equivalent, because windows handle only the default
   /// keys.
-  func standard(_ key: Key) -> Key { standing[key] ?? key }
+  func defaultKey(_ key: Key) -> Key { defaultKeys[key] ?? key }
 
   /// Whether the user has not rebound any key.
-  var isStandard: Bool { standing.isEmpty }
+  var isStandard: Bool { defaultKeys.isEmpty }
 }
 
 // MARK: - Custom bindings
@@ -61,21 +61,22 @@ extension KeyMap {
   /// A binding that belongs to one tab affects only that tab.
   mutating func bind(_ key: Key, to name: String) {
     guard let entry = KeyTable.table.first(where: { $0.name == name }),
-      let model = entry.keys.first,
-      model != key
+      let originalKey = entry.keys.first,
+      originalKey != key
     else { return }
-    let page = entry.group.tab
+    let tab = entry.group.tab
     for (index, standard) in KeyTable.table.enumerated()
-    where page == nil || standard.group.tab == page {
-      if standard.keys.contains(model) {
+    where tab == nil || standard.group.tab == tab {
+      if standard.keys.contains(originalKey) {
         table[index].add(key)
       } else {
         table[index].remove(key)
       }
     }
     // In a window, a key bound to stepping forward or back acts like the right or left arrow.
-    standing[key] = entry.action == .forward ? .right : entry.action == .back ? .left : model
-    settle()
+    defaultKeys[key] =
+      entry.action == .forward ? .right : entry.action == .back ? .left : originalKey
+    rebuildLookupTables()
   }
 
   /// Returns the non-optional default bindings that used `key` and have no key left.
@@ -105,9 +106,9 @@ extension KeyBinding {
     if let releasedName { return releasedName }
     let words = hint.lowercased().replacing("/", with: " ").split(separator: " ")
       .joined(separator: "-")
-    if let page = group.tab {
+    if let tab = group.tab {
       guard case .character = keys.first else { return nil }
-      return "\(page.word)-\(words)"
+      return "\(tab.word)-\(words)"
     }
     return switch action {
     case .focus: nil
@@ -116,7 +117,7 @@ extension KeyBinding {
     case .actions: "enter"
     case .nextPane: "next-pane"
     case .previousPane: "previous-pane"
-    case .showTab(let page): "page-\(page.word)"
+    case .showTab(let tab): "page-\(tab.word)"
     default: words
     }
   }
@@ -145,7 +146,7 @@ extension KeyMap {
   /// Replaces default key names with the user's keys in a text such as `press n to send a new
   /// request`.
   func translated(_ text: String) -> String {
-    let renamed = self.renamed
+    let renamed = self.replacementLabels
     guard !renamed.isEmpty else { return text }
     var words = text.split(separator: " ", omittingEmptySubsequences: false).map(String.init)
     for index in words.indices {
@@ -156,16 +157,19 @@ extension KeyMap {
         words[index] = "\(name) \(words[index].dropFirst())"
         continue
       }
-      let before = index == 0 ? "" : words[index - 1]
+      let previousWord = index == 0 ? "" : words[index - 1]
       // Treat a word as a key only at the start of a clause or after a word such as "press";
       // elsewhere `n` may be a variable.
-      guard before.isEmpty || ";:,(".contains(before.last ?? " ") || Self.leading.contains(before)
+      guard
+        previousWord.isEmpty || ";:,(".contains(previousWord.last ?? " ")
+          || Self.wordsBeforeKey.contains(previousWord)
       else { continue }
       let key =
         words[index].count > 1 && ",:)".contains(words[index].last ?? " ")
         ? String(words[index].dropLast()) : words[index]
-      let follows = index + 1 < words.count ? words[index + 1].first : nil
-      guard let name = renamed[key], follows?.isLetter != false || key != words[index] else {
+      let nextWordInitial = index + 1 < words.count ? words[index + 1].first : nil
+      guard let name = renamed[key], nextWordInitial?.isLetter != false || key != words[index]
+      else {
         continue
       }
       words[index] = name + words[index].dropFirst(key.count)
@@ -174,19 +178,19 @@ extension KeyMap {
   }
 
   /// The words that precede the name of a key in a sentence.
-  private static let leading = ["Press", "press", "(press", "then", "Then"]
+  private static let wordsBeforeKey = ["Press", "press", "(press", "then", "Then"]
 
   /// Maps the label of each default key that has been rebound to the label of the key that performs
   /// its action.
-  private var renamed: [String: String] {
+  private var replacementLabels: [String: String] {
     guard !isStandard else { return [:] }
     var renamed: [String: String] = [:]
-    for (standard, own) in zip(KeyTable.table, table) where standard.group.tab == nil {
-      guard let key = standard.keys.first, !own.keys.contains(key), !own.keys.isEmpty,
+    for (standard, custom) in zip(KeyTable.table, table) where standard.group.tab == nil {
+      guard let key = standard.keys.first, !custom.keys.contains(key), !custom.keys.isEmpty,
         // Never replace "a", which is also an English word.
         standard.firstLabel != "a"
       else { continue }
-      renamed[standard.firstLabel] = own.firstLabel
+      renamed[standard.firstLabel] = custom.firstLabel
     }
     return renamed
   }

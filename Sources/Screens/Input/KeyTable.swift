@@ -7,14 +7,14 @@ internal import Simulation
 package struct KeyBinding: Hashable, Sendable {
   /// A section of the key help.
   package enum Group: Hashable, Sendable, CaseIterable {
-    case time, replica, message, look
+    case time, replica, message, display
     /// The bindings that apply only on one tab.
     case tab(Tab)
     case program
 
     /// All groups, in the order of the help.
     package static let allCases: [Group] =
-      [.time, .replica, .message, .look] + Tab.allCases.map(Group.tab) + [.program]
+      [.time, .replica, .message, .display] + Tab.allCases.map(Group.tab) + [.program]
 
     /// The group's heading in the help.
     package var title: String {
@@ -22,14 +22,14 @@ package struct KeyBinding: Hashable, Sendable {
       case .time: "Running and stepping"
       case .replica: "Selected replica"
       case .message: "Selected message"
-      case .look: "Tabs and display"
-      case .tab(let page): "\(page.title) tab"
+      case .display: "Tabs and display"
+      case .tab(let tab): "\(tab.title) tab"
       case .program: "General"
       }
     }
 
     /// The tab to which the group's bindings are limited; nil for global bindings.
-    var tab: Tab? { if case .tab(let page) = self { page } else { nil } }
+    var tab: Tab? { if case .tab(let tab) = self { tab } else { nil } }
   }
 
   package internal(set) var keys: [Key]
@@ -42,7 +42,7 @@ package struct KeyBinding: Hashable, Sendable {
   package let effect: String
   /// An extra remark that applies only to the key, not to the command, such as "press again to
   /// stop".
-  package let aside: String?
+  package let keyRemark: String?
   package let group: Group
   /// The equivalent command, in which `R0` and `#1` stand for the selected replica and message.
   package let command: String?
@@ -71,14 +71,14 @@ package struct KeyBinding: Hashable, Sendable {
 
   init(
     _ keys: [Key], _ label: String, _ action: Action, _ hint: String, _ effect: String,
-    _ aside: String? = nil, in group: Group, command: String? = nil, rank: Int? = nil
+    _ keyRemark: String? = nil, in group: Group, command: String? = nil, rank: Int? = nil
   ) {
     self.keys = keys
     self.action = action
     self.label = label
     self.hint = hint
     self.effect = effect
-    self.aside = aside
+    self.keyRemark = keyRemark
     self.group = group
     self.command = command
     self.rank = rank
@@ -86,24 +86,25 @@ package struct KeyBinding: Hashable, Sendable {
 
   /// A binding of one character, which is also its label.
   init(
-    _ key: Character, _ action: Action, _ hint: String, _ effect: String, _ aside: String? = nil,
+    _ key: Character, _ action: Action, _ hint: String, _ effect: String,
+    _ keyRemark: String? = nil,
     in group: Group, command: String? = nil, rank: Int? = nil
   ) {
     self.init(
-      [.character(key)], String(key), action, hint, effect, aside, in: group, command: command,
+      [.character(key)], String(key), action, hint, effect, keyRemark, in: group, command: command,
       rank: rank)
   }
 
   /// A sentence for the help.
   package var help: String {
-    effect.sentenceCased + (aside.map { " (\($0))" } ?? "")
+    effect.sentenceCased + (keyRemark.map { " (\($0))" } ?? "")
   }
 }
 
 /// The default key bindings; a ``KeyMap`` is this table with the user's changes.
 package enum KeyTable {
   package static let table: [KeyBinding] =
-    time + replica + message + look + Tab.allCases.flatMap { $0.definition.keys } + program
+    time + replica + message + display + Tab.allCases.flatMap { $0.definition.keys } + program
 
   private static let replica = [
     KeyBinding(
@@ -180,48 +181,50 @@ package enum KeyTable {
     ).optional,
   ]
 
-  private static let look =
-    Tab.allCases.map { page -> KeyBinding in
+  private static let display =
+    Tab.allCases.map { tab -> KeyBinding in
       let entry = KeyBinding(
-        [.character(page.letter)], String(page.letter), .showTab(page),
-        page.title, "open the \(page.title) tab: \(page.definition.purpose)", in: .look,
-        rank: page == .ladder ? 17 : nil)
-      return page == .network || page == .diagram ? entry.optional : entry
+        [.character(tab.letter)], String(tab.letter), .showTab(tab),
+        tab.title, "open the \(tab.title) tab: \(tab.definition.purpose)", in: .display,
+        rank: tab == .ladder ? 17 : nil)
+      return tab == .network || tab == .diagram ? entry.optional : entry
     } + [
       KeyBinding(
         [.tab], "Tab", .nextPane, "pane",
         "select the next pane: each replica, then the messages in flight",
-        in: .look),
-      KeyBinding([.backTab], "S-Tab", .previousPane, "pane", "select the previous pane", in: .look),
+        in: .display),
       KeyBinding(
-        "z", .zoom, "zoom", "zoom in on the selected pane", "Esc to go back", in: .look, rank: 16),
+        [.backTab], "S-Tab", .previousPane, "pane", "select the previous pane", in: .display),
+      KeyBinding(
+        "z", .zoom, "zoom", "zoom in on the selected pane", "Esc to go back", in: .display, rank: 16
+      ),
       KeyBinding(
         [.character("+"), .character("=")], "+", .bigger, "bigger",
-        "switch to big mode, the large display for projectors", in: .look, rank: 21),
-      KeyBinding("-", .smaller, "smaller", "switch back to the normal display", in: .look),
+        "switch to big mode, the large display for projectors", in: .display, rank: 21),
+      KeyBinding("-", .smaller, "smaller", "switch back to the normal display", in: .display),
       KeyBinding(
         "!", .invariants, "invariants", "list the invariants, and when and where any was violated",
-        in: .look, rank: 23),
+        in: .display, rank: 23),
       KeyBinding(
         ";", .foldStatus, "STATUS",
         "collapse or expand STATUS messages and their answers in logs and on the Ladder tab, and repeats in logs",
-        in: .look),
+        in: .display),
       KeyBinding(
         "#", .details, "details",
         "toggle details: the messages in flight, the next event, a checksum of the simulation and its random seed",
-        in: .look, rank: 10
+        in: .display, rank: 10
       ).optional,
       KeyBinding(
-        "t", .theme, "theme", "switch theme: dark, light, high contrast or no colour", in: .look,
+        "t", .theme, "theme", "switch theme: dark, light, high contrast or no colour", in: .display,
         rank: 18),
       KeyBinding(
-        "i", .glyphs, "ASCII", "toggle between ASCII and line-drawing characters", in: .look),
+        "i", .glyphs, "ASCII", "toggle between ASCII and line-drawing characters", in: .display),
       KeyBinding(
         "m", .mouse, "mouse", "toggle mouse support", "turn it off to select text in the terminal",
-        in: .look),
-      KeyBinding("s", .picture, "picture", "save a screenshot as SVG and as text", in: .look),
+        in: .display),
+      KeyBinding("s", .screenshot, "picture", "save a screenshot as SVG and as text", in: .display),
       KeyBinding(
-        [.control("l")], "Ctrl-L", .redraw, "redraw", "redraw the screen", in: .look),
+        [.control("l")], "Ctrl-L", .redraw, "redraw", "redraw the screen", in: .display),
     ]
 
   private static let program = [
@@ -243,7 +246,8 @@ package enum KeyTable {
     KeyBinding(
       "E", .exercises, "exercises", "list the exercises and select the next unsolved one",
       in: .program),
-    KeyBinding("H", .hands, "hands", "record how many students chose each answer", in: .program),
+    KeyBinding(
+      "H", .showOfHands, "hands", "record how many students chose each answer", in: .program),
     KeyBinding(
       [.character("?"), .function(1)], "? F1", .help, "help", "show this help", "type to search it",
       in: .program),
@@ -288,11 +292,11 @@ extension KeyTable {
     KeyBinding("h", .back, "back", "step back exactly one event", in: .time, command: "back")
       .optional,
     KeyBinding(
-      [.pageDown], "PgDn", .turn(1), "next page",
+      [.pageDown], "PgDn", .pageBy(1), "next page",
       "step forward one event", "in a lesson, go to the next stop",
       in: .time),
     KeyBinding(
-      [.pageUp], "PgUp", .turn(-1), "page back",
+      [.pageUp], "PgUp", .pageBy(-1), "page back",
       "step back one event", "in a lesson, go to the previous stop", in: .time),
     KeyBinding(
       "]", .next(.phase), "phase", "jump to the next phase of a request", in: .time,
@@ -320,7 +324,8 @@ extension KeyTable {
       "<", .scrub(-1), "scrub back", "move one column back on the timeline at the bottom", in: .time
     ),
     KeyBinding(
-      "p", .places, "places", "open the jump menu, which counts the events of each kind", in: .time,
+      "p", .jumpMenu, "places", "open the jump menu, which counts the events of each kind",
+      in: .time,
       rank: 12),
     KeyBinding(
       "'", .watchExpressions, "values",

@@ -11,14 +11,14 @@ extension Model {
     tabs[tab].clearSelection()
   }
 
-  mutating func focus(on number: Int) {
-    guard number < machineCount else {
+  mutating func focus(on replicaIndex: Int) {
+    guard replicaIndex < machineCount else {
       let last = machineCount - 1
-      return showRefusal("there is no R\(number); the replicas are R0 to R\(last)")
+      return showError("there is no R\(replicaIndex); the replicas are R0 to R\(last)")
     }
-    let isSame: Bool = selection == .replica(ReplicaID(number))
-    showReplica(ReplicaID(number))
-    if isSame { showRefusal("\(replica) is already selected") }
+    let wasAlreadySelected: Bool = selection == .replica(ReplicaID(replicaIndex))
+    showReplica(ReplicaID(replicaIndex))
+    if wasAlreadySelected { showError("\(replica) is already selected") }
   }
 
   /// Selects a replica, on the Cluster tab if this tab cannot highlight it.
@@ -32,23 +32,23 @@ extension Model {
   mutating func movePane(by distance: Int) {
     let hasList: Bool = overlay == nil && tab.definition.listsMessages && !world.inFlight.isEmpty
     let count: Int = machineCount + (hasList ? 1 : 0)
-    let here: Int = hasList && cursor.focus == .messages ? machineCount : replica.index
-    let place: Int = (here + distance + count) % count
-    if place == machineCount {
+    let currentIndex: Int = hasList && cursor.focus == .messages ? machineCount : replica.index
+    let newIndex: Int = (currentIndex + distance + count) % count
+    if newIndex == machineCount {
       cursor.select(copy: cursor.message)
     } else {
-      showReplica(ReplicaID(place))
+      showReplica(ReplicaID(newIndex))
     }
   }
 
-  mutating func select(by distance: Int) {
+  mutating func moveMessageSelection(by distance: Int) {
     let inFlight = world.inFlight
     guard !inFlight.isEmpty else {
-      return showRefusal("no message is in flight; \(hint(.request))")
+      return showError("no message is in flight; \(hint(.request))")
     }
-    let here = inFlight.firstIndex { $0.id == cursor.message }
-    let place = cursor.focus == .messages ? (here ?? 0) + distance : here ?? 0
-    cursor.select(copy: inFlight[min(max(place, 0), inFlight.count - 1)].id)
+    let currentIndex = inFlight.firstIndex { $0.id == cursor.message }
+    let newIndex = cursor.focus == .messages ? (currentIndex ?? 0) + distance : currentIndex ?? 0
+    cursor.select(copy: inFlight[min(max(newIndex, 0), inFlight.count - 1)].id)
   }
 
   /// Opens the Message tab on the message with the given ID, or on the selected message if `id` is

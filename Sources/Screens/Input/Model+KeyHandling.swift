@@ -7,8 +7,8 @@ extension Model {
   ///
   /// The next frame depends on the model alone.
   package mutating func update(_ input: Input) -> UpdateEffect {
-    let start = start
-    defer { refreshDerivedState(start) }
+    let beforeInput = stateSnapshot
+    defer { refreshDerivedState(beforeInput) }
     // Any input but a tick ends the animation, so that animations never delay a key.
     if input != .tick { playback.stepAnimation = nil }
     if isWorking, let response = handleWhileWorking(input) { return response }
@@ -41,40 +41,40 @@ extension Model {
 
   /// Called after every input: validates the selections, and looks up the history that the screen
   /// shows.
-  mutating func refreshDerivedState(_ start: (moment: Moment, world: World)) {
-    updatePreviousWorld(start)
-    lookups.lookedUp = nil
-    if listedCopy == nil { cursor.focus = .replicas }
+  mutating func refreshDerivedState(_ beforeInput: (moment: Moment, world: World)) {
+    updatePreviousWorld(beforeInput)
+    lookups.scannedStep = nil
+    if selectedInFlightMessage == nil { cursor.focus = .replicas }
     refreshMotion()
     withContext { model, context in
       for tab in Tab.allCases { model.tabs[tab].refresh(&context) }
     }
     refreshTour()
     refreshLesson()
-    if var open = window { window = open.refresh(from: self) ? open : nil }
-    let needed: [Lookup] =
+    if var openWindow = window { window = openWindow.refresh(from: self) ? openWindow : nil }
+    let neededLookups: [Lookup] =
       [.watched] + tabs[tab].lookups(on: display) + (window?.lookups(in: Scene(self)) ?? [])
-    for lookup in needed { lookups.follow(lookup, in: history) }
+    for lookup in neededLookups { lookups.continueScan(lookup, in: history) }
   }
 
   private mutating func handle(_ key: Key) -> UpdateEffect {
-    (notice, playback.skipped) = (nil, 0)
-    if key != .function(5) { lesson?.asksToBegin = false }
+    (notice, playback.skippedEventCount) = (nil, 0)
+    if key != .function(5) { lesson?.awaitsRestartConfirmation = false }
     if overlay == nil, beginAnswer(with: key) { return .none }
     if typeIntoFilter(key) { return .none }
     var isHandled: Bool = false
     let effect: UpdateEffect = updateWindow {
-      isHandled = $0.handle($0.takesTypedKeys ? key : $1.scene.keys.standard(key), &$1)
+      isHandled = $0.handle($0.receivesRawKeys ? key : $1.scene.keys.defaultKey(key), &$1)
     }
     if isHandled { return effect }
     guard let action = keys.action(for: key, on: tab) else {
       if case .character(let character) = key {
-        showRefusal("\"\(character)\" does nothing here; press ? for help")
+        showError("\"\(character)\" does nothing here; press ? for help")
       }
       return .none
     }
     if let window, !window.allows(action) {
-      showRefusal("this key does not work while a window is open; press Esc to close it")
+      showError("this key does not work while a window is open; press Esc to close it")
       return .none
     }
     // While a window is open, the quit key closes only the window.
@@ -87,37 +87,40 @@ extension Model {
 
   /// Performs the action of a key or click, or shows why the action is unavailable.
   mutating func perform(_ action: Action) -> UpdateEffect {
-    if let refusal = world.knows(action) ? tabs[tab].refusal(of: action) : world.refusalForGuests {
-      showRefusal(refusal)
+    if let rejection = world.isAvailable(action)
+      ? tabs[tab].rejection(of: action) : world.pbftOnlyMessage
+    {
+      showError(rejection)
       return .none
     }
     switch action {
-    case .forward: forward()
+    case .forward: stepForward()
     case .back: performTimeCommand(.back(1))
     case .skip(let direction):
       if direction > 0 { skipToNextSignificantStep() } else { skipToPreviousSignificantStep() }
     // A presenter's remote has only the paging keys, so in a lesson they move between stops.
-    case .turn(let distance) where lesson != nil:
+    case .pageBy(let distance) where lesson != nil:
       if distance > 0 { nextStop() } else { previousStop() }
-    case .turn(let distance): if distance > 0 { forward() } else { performTimeCommand(.back(1)) }
-    case .next(let landmark): begin(PendingWork(.next(landmark), in: history))
-    case .previous(let landmark): performTimeCommand(.previous(landmark))
-    case .scrub(let distance): moveOnBar(by: distance)
+    case .pageBy(let distance):
+      if distance > 0 { stepForward() } else { performTimeCommand(.back(1)) }
+    case .next(let target): begin(PendingWork(.next(target), in: history))
+    case .previous(let target): performTimeCommand(.previous(target))
+    case .scrub(let distance): moveOnTimelineBar(by: distance)
     case .first: goHome()
     case .last: goToEnd()
     case .advance where hasSolvedTask:
       if let next = nextExercise { return .open(next.path) }
       showExercises()
     case .advance where lesson != nil && !isSolving: nextStop()
-    case .advance where classroom.tour != nil: turnTour(by: 1)
-    case .retreat where classroom.tour != nil: turnTour(by: -1)
+    case .advance where classroom.tour != nil: moveTour(by: 1)
+    case .retreat where classroom.tour != nil: moveTour(by: -1)
     // Space pauses playback, whether it is running forwards or backwards.
     case .advance: if isRunning { isRunning = false } else { runOrPause() }
     case .retreat: previousStop()
     case .compare: toggleBranchComparison()
-    case .places: toggle(JumpWindow())
+    case .jumpMenu: toggle(JumpWindow())
     case .invariants: window = InvariantsWindow()
-    case .search: beginSearch(.search(SearchCommand.fork, [:]))
+    case .search: beginSearch(.search(SearchCommand.defaultGoal, [:]))
     case .watchExpressions: openValues()
     case .foldStatus:
       display.foldsStatus.toggle()
@@ -128,40 +131,40 @@ extension Model {
     case .note:
       // Pause, so that the step being annotated stays current while the note is typed.
       isRunning = false
-      open("note \"")
+      openPrompt("note \"")
     case .runOrPause: if !runToStop() { runOrPause() }
     case .runBackOrPause: runBackOrPause()
     case .runFromStart where lesson != nil: beginLesson()
     case .runFromStart:
       performTimeCommand(.goTo(step: 0, branch: nil))
       isRunning = true
-    case .faster: change(preferences.speed.next, "already at the highest speed")
-    case .slower: change(preferences.speed.previous, "already at the lowest speed")
+    case .faster: changeSpeed(preferences.speed.next, "already at the highest speed")
+    case .slower: changeSpeed(preferences.speed.previous, "already at the lowest speed")
     case .nextBranch: goToNextBranch()
 
-    case .focus(let number): focus(on: number)
+    case .focus(let replicaIndex): focus(on: replicaIndex)
     case .ask: askOrAnswer()
-    case .hands: open("hands ")
+    case .showOfHands: openPrompt("hands ")
     case .exercises: showExercises()
     case .nextPane: movePane(by: 1)
     case .previousPane: movePane(by: -1)
-    case .up: select(by: -1)
-    case .down: select(by: 1)
+    case .up: moveMessageSelection(by: -1)
+    case .down: moveMessageSelection(by: 1)
     case .showTab(.rules) where tab == .rules && !tabs[RulesTab.self].isSearchable:
       tabs[RulesTab.self].isSearchable = true
-    case .showTab(let page) where page == self.tab:
-      showRefusal("already on the \(page.title) tab")
-    case .showTab(let page):
-      withContext { [selection] in $0.tabs[page].open(from: selection, &$1) }
-      cursor.tab = page
-    case .own(let own): return own.action.perform(on: &self)
+    case .showTab(let newTab) where newTab == self.tab:
+      showError("already on the \(newTab.title) tab")
+    case .showTab(let newTab):
+      withContext { [selection] in $0.tabs[newTab].open(from: selection, &$1) }
+      cursor.tab = newTab
+    case .tabSpecific(let tabAction): return tabAction.action.perform(on: &self)
     case .actions: openActionsMenu()
     case .inspect(let id): showMessage(id)
     case .retract: retract()
     case .zoom: zoom()
-    case .bigger: makeBig(true)
-    case .smaller: makeBig(false)
-    case .picture: return .picture
+    case .bigger: setLargeDisplay(true)
+    case .smaller: setLargeDisplay(false)
+    case .screenshot: return .screenshot
     case .mouse:
       preferences.hasMouse.toggle()
       notice = Notice(
@@ -170,10 +173,10 @@ extension Model {
           : "mouse support is off, so you can select text; press m to turn it on")
       return .mouse(preferences.hasMouse)
     case .state:
-      followSelectionToReplica()
+      selectRecipientOfSelectedMessage()
       toggle(StateWindow())
     case .why:
-      followSelectionToReplica()
+      selectRecipientOfSelectedMessage()
       toggleWhy()
     case .faults:
       if overlay == nil { selectReplica(selection.replica ?? replica) }
@@ -181,12 +184,12 @@ extension Model {
     case .crash, .restart, .equivocate, .silence, .delay, .fire, .members, .drop, .deliver, .hold,
       .dropAll, .deliverAll, .holdAll, .dropResent:
       actOnSelection(action)
-    case .request: request()
+    case .request: sendNewRequest()
     case .load: toggleLoad()
     case .details: display.wantsDetails = !display.showsDetails
     case .theme: nextTheme()
     case .glyphs: preferences.glyphs = preferences.glyphs.isASCII ? .unicode : .ascii
-    case .palette: open("")
+    case .palette: openPrompt("")
     case .help: toggle(HelpWindow())
     case .legend: window = HelpWindow(scroll: HelpDrawing(scene: Scene(self)).legendStart)
     case .tour: toggleTour()
@@ -203,7 +206,8 @@ extension Model {
       overlay = nil
     } else if let quizSession = classroom.quizSession {
       classroom.quizSession = nil
-      notice = Notice("\(quizSession.right) of \(quizSession.asked) answers were correct")
+      notice = Notice(
+        "\(quizSession.correctCount) of \(quizSession.answeredCount) answers were correct")
     } else if display.isZoomed {
       display.isZoomed = false
     } else if classroom.tour != nil {
@@ -219,10 +223,10 @@ extension Model {
     }
   }
 
-  private mutating func change(_ speed: Speed?, _ refusal: String) {
-    guard let speed else { return showRefusal(refusal) }
+  private mutating func changeSpeed(_ speed: Speed?, _ limitMessage: String) {
+    guard let speed else { return showError(limitMessage) }
     preferences.speed = speed
-    notice = Notice("speed \(speed.word)" + (isRunning ? "" : "; press . to run"))
+    notice = Notice("speed \(speed.label)" + (isRunning ? "" : "; press . to run"))
   }
 
   private mutating func nextTheme() {

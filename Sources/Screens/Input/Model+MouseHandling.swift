@@ -5,7 +5,7 @@ internal import Simulation
 /// Handles mouse input.
 extension Model {
   mutating func handle(_ mouse: Mouse) -> UpdateEffect {
-    if mouse.action == .press { playback.skipped = 0 }
+    if mouse.action == .press { playback.skippedEventCount = 0 }
     // The terminal may never report a release, so a new press also ends the previous drag.
     if mouse.button == .left, mouse.action != .drag { playback.isScrubbing = false }
     guard !isPromptOpen else { return .none }
@@ -48,9 +48,9 @@ extension Model {
 
   /// Selects the clicked item, or opens its actions menu if it was already selected.
   private mutating func selectOrOpenActions(_ select: (inout Model) -> Void) {
-    let (before, shown): (SelectedItem, Tab) = (selection, tab)
+    let (previousSelection, previousTab): (SelectedItem, Tab) = (selection, tab)
     select(&self)
-    if selection == before, tab == shown { _ = perform(.actions) }
+    if selection == previousSelection, tab == previousTab { _ = perform(.actions) }
   }
 }
 
@@ -62,10 +62,12 @@ extension Model {
       _ = updateWindow { $0.handleWheel(isUp: key == .up, &$1) }
       return
     }
-    guard display.hasRoom else { return }
+    guard display.meetsMinimumSize else { return }
     let distance = key == .up ? -1 : 1
-    if ScreenLayout(display.size).timeline.contains(position) { return moveOnBar(by: distance) }
-    guard BodyLayout(Scene(self)).above.contains(position) else { return }
+    if ScreenLayout(display.size).timeline.contains(position) {
+      return moveOnTimelineBar(by: distance)
+    }
+    guard BodyLayout(Scene(self)).tabArea.contains(position) else { return }
     var isHandled: Bool = false
     withContext { isHandled = $0.tabs[$0.tab].handleWheel(by: distance, at: position, &$1) }
     if !isHandled, let action = keys.action(for: key, on: tab) { _ = perform(action) }

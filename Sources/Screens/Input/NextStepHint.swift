@@ -1,28 +1,28 @@
 /// A hint about what to do next, worded as a key on the screen and as a command in plain mode.
 package enum NextStepHint {
-  case request, requestOrCommand, goOn, begin
-  case nextStop, stop, setOutAgain, afterLesson
-  case demos, otherBranches, openAgain
+  case request, requestOrCommand, continueStepping, begin
+  case nextStop, continueToStop, retry, afterLesson
+  case demos, otherBranches, restartLesson
   case yes, no
-  case help, lastGood, nextExercise, hints
+  case help, goBack, nextExercise, hints
 
   /// The wording for the full-screen interface, which names keys.
-  var keys: String {
+  var keyboardText: String {
     switch self {
     case .request: "press n to send a new request"
     case .requestOrCommand: "press n to send a new request, : to type a command"
-    case .goOn: "press → to continue"
+    case .continueStepping: "press → to continue"
     case .begin: "press → to step, n to send a new request"
     case .nextStop: "press space for the lesson's next stop"
-    case .stop: "press space to continue to the stop"
-    case .setOutAgain: "press space to try again"
+    case .continueToStop: "press space to continue to the stop"
+    case .retry: "press space to try again"
     case .afterLesson: "press . to keep running, Backspace to go back, q to quit"
     case .demos: "press S to list the demos"
     case .otherBranches: "press o to switch"
-    case .openAgain: "type :open again to restart the lesson"
+    case .restartLesson: "type :open again to restart the lesson"
     case .help: "type :hint for help, or press . to run"
     case .hints: ":hint for help"
-    case .lastGood: "press Backspace to go back"
+    case .goBack: "press Backspace to go back"
     case .nextExercise: "press space for the next exercise"
     case .yes: "true"
     case .no: "false"
@@ -30,22 +30,22 @@ package enum NextStepHint {
   }
 
   /// The wording for the line-based plain mode, which names commands.
-  var words: String {
+  var plainModeText: String {
     switch self {
     case .request: "type `request alice append x b` to send a request"
     case .requestOrCommand: "type `request alice append x b` to send a request"
-    case .goOn: "type `step` to continue"
+    case .continueStepping: "type `step` to continue"
     case .begin: "press Enter to step, or type `request alice append x b` to send a request"
     case .nextStop: "press Enter for the lesson's next stop"
-    case .stop: "press Enter to continue to the stop"
-    case .setOutAgain: "press Enter to try again"
+    case .continueToStop: "press Enter to continue to the stop"
+    case .retry: "press Enter to try again"
     case .afterLesson: "type `run 1s` to keep running, `previous` to go back or `quit` to quit"
     case .demos: "type `open 2-primary-crash` to open a demo"
     case .otherBranches: "type `branches` for a list"
-    case .openAgain: "type `open again` to restart the lesson"
+    case .restartLesson: "type `open again` to restart the lesson"
     case .help: "type `hint` for help or `step` to continue"
     case .hints: "type `hint` for help"
-    case .lastGood: "type `previous` to go back"
+    case .goBack: "type `previous` to go back"
     case .nextExercise: "press Enter for the next exercise"
     case .yes: "yes"
     case .no: "no"
@@ -55,7 +55,9 @@ package enum NextStepHint {
 
 extension SharedState {
   /// The hint as a command in plain mode, and as a key on the screen.
-  package func hint(_ hint: NextStepHint) -> String { display.isPlainMode ? hint.words : hint.keys }
+  package func hint(_ hint: NextStepHint) -> String {
+    display.isPlainMode ? hint.plainModeText : hint.keyboardText
+  }
 }
 
 extension Model {

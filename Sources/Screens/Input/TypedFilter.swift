@@ -5,7 +5,7 @@ internal import Language
 package struct TypedFilter: Hashable, Sendable {
   private(set) var text: String = ""
 
-  private static let longest: Int = 40
+  private static let maxLength: Int = 40
 
   init(_ text: String = "") { self.text = text }
 
@@ -14,21 +14,21 @@ package struct TypedFilter: Hashable, Sendable {
   /// The filter after a key; nil if the key does not edit it.
   ///
   /// Space, punctuation and Backspace keep their usual meaning until something has been typed.
-  func taking(_ key: Key) -> TypedFilter? {
+  func applying(_ key: Key) -> TypedFilter? {
     switch key {
     case .backspace where !isEmpty: TypedFilter(String(text.dropLast()))
     case .control("u") where !isEmpty: TypedFilter()
     case .character(let character)
     where character.isLetter || character.isNumber || !isEmpty && " -.".contains(character):
-      TypedFilter(String((text + String(character)).prefix(Self.longest)))
+      TypedFilter(String((text + String(character)).prefix(Self.maxLength)))
     default: nil
     }
   }
 
   /// Returns whether every typed word is a prefix of some word in `candidate`.
-  func matches(_ other: String) -> Bool {
+  func matches(_ candidate: String) -> Bool {
     if isEmpty { return true }
-    let words: [Substring] = Self.words(other)
+    let words: [Substring] = Self.words(candidate)
     return Self.words(text).allSatisfy { typed in words.contains { $0.hasPrefix(typed) } }
   }
 
@@ -40,12 +40,12 @@ package struct TypedFilter: Hashable, Sendable {
     -> [Item]
   {
     guard !isEmpty else { return items }
-    let start: String = Self.words(text).joined(separator: " ")
+    let query: String = Self.words(text).joined(separator: " ")
     var ranks: [[Item]] = [[], [], []]
     for item in items {
       let name: String = name(item)
       if matches(name) {
-        ranks[Self.words(name).joined(separator: " ").hasPrefix(start) ? 0 : 1].append(item)
+        ranks[Self.words(name).joined(separator: " ").hasPrefix(query) ? 0 : 1].append(item)
       } else if matches(name + " " + description(item)) {
         ranks[2].append(item)
       }
@@ -54,11 +54,13 @@ package struct TypedFilter: Hashable, Sendable {
   }
 
   /// The typed text and a cursor, to follow a title.
-  func suffix(_ glyphs: Glyphs) -> String { ": \(text.visible)\(Character(glyphs.cursor))" }
+  func suffix(_ glyphs: Glyphs) -> String {
+    ": \(text.escapingControls)\(Character(glyphs.cursor))"
+  }
 
   /// The message shown when no item matches the filter.
-  var noMatch: String {
-    "Nothing matches \"\(text.visible)\". Press Backspace to change the search."
+  var noMatchMessage: String {
+    "Nothing matches \"\(text.escapingControls)\". Press Backspace to change the search."
   }
 
   private static func words(_ text: String) -> [Substring] {
@@ -83,10 +85,10 @@ extension Model {
 
   /// Types a key into the filter of the open window or of the tab; false if the key has another meaning there.
   mutating func typeIntoFilter(_ key: Key) -> Bool {
-    guard let filter = activeFilter?.taking(key) else { return false }
+    guard let filter = activeFilter?.applying(key) else { return false }
     // A letter that the user has bound to Up or Down keeps moving the selection while the filter is
     // empty.
-    if activeFilter?.isEmpty == true, [.up, .down].contains(keys.standard(key)) { return false }
+    if activeFilter?.isEmpty == true, [.up, .down].contains(keys.defaultKey(key)) { return false }
     if window != nil { return window?.setSearch(filter, after: key) == true }
     // Uppercase letters still switch tabs.
     if case .character(let character) = key, character.isUppercase { return false }

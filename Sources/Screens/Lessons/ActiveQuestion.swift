@@ -7,7 +7,7 @@ internal import Simulation
 package struct QuestionResponse: Hashable, Sendable {
   package internal(set) var guess: StudentAnswer?
   /// The number of students who raised a hand for each choice.
-  var hands: [Int] = []
+  var handCounts: [Int] = []
   /// The correct answer; nil until it is revealed.
   package internal(set) var solution: Solution?
 }
@@ -15,27 +15,29 @@ package struct QuestionResponse: Hashable, Sendable {
 /// The question that is on the screen, with the user's response so far.
 package struct ActiveQuestion: Hashable, Sendable {
   package let question: Question
-  package let answered: QuestionResponse
+  package let response: QuestionResponse
 
-  package var isRevealed: Bool { answered.solution != nil }
+  package var isRevealed: Bool { response.solution != nil }
 }
 
 extension Lesson {
   /// Returns the index of the scenario line at which a stop pauses the lesson; nil for the stop at
   /// the end of the scenario.
-  func line(of stop: Int) -> Int? { stops.indices.contains(stop) ? stops[stop] : nil }
+  func line(of stop: Int) -> Int? {
+    stopLineIndices.indices.contains(stop) ? stopLineIndices[stop] : nil
+  }
 
   /// The question that a stop asks, or whose answer it reveals.
-  func asked(at stop: Int) -> Scenario.QuestionBlock? {
+  func questionBlock(at stop: Int) -> Scenario.QuestionBlock? {
     line(of: stop).flatMap { scenario.question(askedAt: $0) ?? scenario.question(revealedAt: $0) }
   }
 
   func activeQuestion(at stop: Int) -> ActiveQuestion? {
-    guard let asked = asked(at: stop) else { return nil }
-    var answered = answers[asked.ask] ?? QuestionResponse()
+    guard let block = questionBlock(at: stop) else { return nil }
+    var response = answers[block.askIndex] ?? QuestionResponse()
     // Hide the solution again if the user has gone back to the stop that asks the question.
-    if line(of: stop) == asked.ask { answered.solution = nil }
-    return ActiveQuestion(question: asked.question, answered: answered)
+    if line(of: stop) == block.askIndex { response.solution = nil }
+    return ActiveQuestion(question: block.question, response: response)
   }
 }
 
@@ -43,18 +45,18 @@ extension Model {
   /// Records the user's answer and reveals the solution.
   mutating func answer(_ guess: StudentAnswer) {
     if classroom.quizSession != nil {
-      classroom.quizSession?.take(guess)
+      classroom.quizSession?.recordAnswer(guess)
       return
     }
-    guard let activeQuestion, let lesson, let stop = lesson.lastPassed(in: history),
-      let asked = lesson.asked(at: stop)
+    guard let activeQuestion, let lesson, let stop = lesson.lastPassedStop(in: history),
+      let block = lesson.questionBlock(at: stop)
     else {
-      return showRefusal("there is no question to answer here")
+      return showError("there is no question to answer here")
     }
     guard !activeQuestion.isRevealed else {
-      return showRefusal("the answer has already been shown; \(hint(.nextStop))")
+      return showError("the answer has already been shown; \(hint(.nextStop))")
     }
-    self.lesson?.answers[asked.ask, default: QuestionResponse()].guess = guess
+    self.lesson?.answers[block.askIndex, default: QuestionResponse()].guess = guess
     nextStop()
   }
 
@@ -65,8 +67,10 @@ extension Model {
     else { return false }
     if let choice = activeQuestion.question.choice(for: character) {
       answer(.choice(choice))
-    } else if activeQuestion.question.canBegin(with: character, letters: world.letters.count) {
-      open("answer \(character)")
+    } else if activeQuestion.question.canBegin(
+      with: character, requestLabelCount: world.requestLabels.count)
+    {
+      openPrompt("answer \(character)")
     } else {
       return false
     }
@@ -78,29 +82,29 @@ extension Model {
     case .ask: askOrAnswer()
     case .answer(let text):
       guard let activeQuestion else {
-        showRefusal("there is no question to answer here")
+        showError("there is no question to answer here")
         return .none
       }
       answer(try activeQuestion.question.guess(parsing: text, in: Vocabulary(world.configuration)))
-    case .hands(let hands): raise(hands)
+    case .hands(let hands): recordShowOfHands(hands)
     case .hint: giveHint()
     case .solution: showSolution()
     case .reset: return resetExercise()
-    case .goOn: return perform(.advance)
+    case .continueLesson: return perform(.advance)
     }
     return .none
   }
 
-  private mutating func raise(_ hands: [Int]) {
+  private mutating func recordShowOfHands(_ hands: [Int]) {
     guard let activeQuestion, !activeQuestion.question.choices.isEmpty, let lesson,
-      let stop = lesson.lastPassed(in: history), let asked = lesson.asked(at: stop)
+      let stop = lesson.lastPassedStop(in: history), let block = lesson.questionBlock(at: stop)
     else {
-      return showRefusal("there is no multiple-choice question here")
+      return showError("there is no multiple-choice question here")
     }
     guard hands.count <= activeQuestion.question.choices.count else {
-      return showRefusal("the question has only \(activeQuestion.question.choices.count) choices")
+      return showError("the question has only \(activeQuestion.question.choices.count) choices")
     }
-    self.lesson?.answers[asked.ask, default: QuestionResponse()].hands = hands
+    self.lesson?.answers[block.askIndex, default: QuestionResponse()].handCounts = hands
   }
 }
 
@@ -109,34 +113,34 @@ extension LessonDrawing {
   /// Returns the lines below a question: the choices or an input prompt, or, once revealed, the
   /// solution and its reasons.
   func lines(_ activeQuestion: ActiveQuestion, width: Int) -> [[Span]] {
-    let answered = activeQuestion.answered
-    guard let solution = answered.solution else {
+    let response = activeQuestion.response
+    guard let solution = response.solution else {
       return activeQuestion.question.choices.isEmpty
-        ? [typing(activeQuestion)] : choices(activeQuestion, width: width)
+        ? [answerPrompt(activeQuestion)] : choices(activeQuestion, width: width)
     }
-    var lines = answered.hands.isEmpty ? [] : choices(activeQuestion, width: width)
-    var told = [
+    var lines = response.handCounts.isEmpty ? [] : choices(activeQuestion, width: width)
+    var answerSpans = [
       Span(
         "\(text(glyphs.done)) Answer: \(activeQuestion.question.answer(solution))",
         Style(.done, .bold))
     ]
-    if let guess = answered.guess, !solution.isRight(guess) {
+    if let guess = response.guess, !solution.isRight(guess) {
       let remark = solution.remark(on: guess).map { ": \($0)" } ?? ""
-      told.append(
+      answerSpans.append(
         Span(
           "  \(text(glyphs.refused)) \(activeQuestion.question.text(of: guess))\(remark)", .fault))
     }
-    lines += told.wrapped(width: width)
+    lines += answerSpans.wrapped(width: width)
     lines += [Span(solution.reasons.joined(separator: "; "))].wrapped(width: width)
     return lines
   }
 
-  private func typing(_ activeQuestion: ActiveQuestion) -> [Span] {
+  private func answerPrompt(_ activeQuestion: ActiveQuestion) -> [Span] {
     let kind = activeQuestion.question.kind ?? .word
-    if display.isPlainMode, activeQuestion.answered.guess == nil {
+    if display.isPlainMode, activeQuestion.response.guess == nil {
       return [Span("type `answer` followed by \(kind.expected)")]
     }
-    guard let guess = activeQuestion.answered.guess else {
+    guard let guess = activeQuestion.response.guess else {
       return [Span("type \(kind.expected)", .label)]
     }
     return [Span("your answer: ", .label), Span(activeQuestion.question.text(of: guess))]
@@ -145,35 +149,35 @@ extension LessonDrawing {
   /// Lays out the choices in one row if they fit, otherwise one per row; a show of hands becomes a
   /// bar chart.
   private func choices(_ activeQuestion: ActiveQuestion, width: Int) -> [[Span]] {
-    let (question, answered) = (activeQuestion.question, activeQuestion.answered)
-    let spans = question.choices.enumerated().map { place, choice in
-      let isTaken = answered.guess == .choice(place)
-      let isRight = answered.solution?.right.contains(place) == true
+    let (question, response) = (activeQuestion.question, activeQuestion.response)
+    let spans = question.choices.enumerated().map { index, choice in
+      let isChosen = response.guess == .choice(index)
+      let isRight = response.solution?.correctChoices.contains(index) == true
       return [
-        Span(question.hasLabels ? "\(place + 1)) " : "[", Style(.key)),
+        Span(question.hasLabels ? "\(index + 1)) " : "[", Style(.key)),
         Span(isRight ? "\(text(glyphs.done)) " : "", .done),
-        Span(choice, isTaken ? Style(.plain, [.bold, .underline]) : .plain),
+        Span(choice, isChosen ? Style(.plain, [.bold, .underline]) : .plain),
         Span(question.hasLabels ? "" : "]", Style(.key)),
       ]
     }
-    guard answered.hands.isEmpty else { return bars(spans, answered.hands, width: width) }
+    guard response.handCounts.isEmpty else { return bars(spans, response.handCounts, width: width) }
     let row = spans.flatMap { $0 + [Span("   ")] }.dropLast()
     return row.reduce(0) { $0 + $1.columns } <= width
       ? [Array(row)] : spans.flatMap { $0.wrapped(width: width) }
   }
 
   private func bars(_ choices: [[Span]], _ hands: [Int], width: Int) -> [[Span]] {
-    let names = min(choices.map(\.columns).max() ?? 0, width / 2)
-    let most = max(hands.max() ?? 0, 1)
-    let room = max(width - names - 8, 1)
-    return choices.enumerated().map { place, choice in
-      let count = hands.indices.contains(place) ? hands[place] : 0
-      let bar = String(repeating: text(glyphs.full), count: count * room / most)
-      let isCut = choice.columns > names
+    let nameWidth = min(choices.map(\.columns).max() ?? 0, width / 2)
+    let maxCount = max(hands.max() ?? 0, 1)
+    let maxBarWidth = max(width - nameWidth - 8, 1)
+    return choices.enumerated().map { index, choice in
+      let count = hands.indices.contains(index) ? hands[index] : 0
+      let bar = String(repeating: text(glyphs.full), count: count * maxBarWidth / maxCount)
+      let isTruncated = choice.columns > nameWidth
       let name =
-        (choice.wrapped(width: isCut ? names - 1 : names).first ?? [])
-        + (isCut ? [Span(text(glyphs.ellipsis))] : [])
-      let gap = String(repeating: " ", count: max(names - name.columns, 0) + 2)
+        (choice.wrapped(width: isTruncated ? nameWidth - 1 : nameWidth).first ?? [])
+        + (isTruncated ? [Span(text(glyphs.ellipsis))] : [])
+      let gap = String(repeating: " ", count: max(nameWidth - name.columns, 0) + 2)
       return name + [Span(gap), Span(bar, Style(.lesson)), Span(" \(count)", Style(.plain, .bold))]
     }
   }

@@ -6,11 +6,11 @@ internal import Scenarios
 struct Narration {
   let text: String
   /// The progress counter shown before the text, such as `3/12`.
-  let place: String
+  let progressLabel: String
   /// The texts of all stops, used to choose a height that fits the longest.
-  let all: [String]
+  let allTexts: [String]
   /// Returns the lines below the text (choices, answers or goals), wrapped to the given width.
-  var more: (Int) -> [[Span]] = { _ in [] }
+  var detailLines: (Int) -> [[Span]] = { _ in [] }
 }
 
 /// Draws the text panel of a lesson, a question, a task or the tour.
@@ -21,66 +21,69 @@ struct LessonDrawing: Drawing {
     if let quizSession = scene.classroom.quizSession {
       let text = quizSession.activeQuestion.question.text
       return Narration(
-        text: text, place: "\(quizSession.right)/\(quizSession.asked)", all: [text],
-        more: linesOfStop)
+        text: text, progressLabel: "\(quizSession.correctCount)/\(quizSession.answeredCount)",
+        allTexts: [text],
+        detailLines: stopDetailLines)
     }
     if let lesson = scene.lesson {
-      let passed = lesson.lastPassed(in: history)
+      let currentStop = lesson.lastPassedStop(in: history)
       let text =
-        passed.map { told(at: $0, of: lesson) }
+        currentStop.map { narrationText(at: $0, of: lesson) }
         ?? Self.sentence(lesson.scenario.title?.onOneLine ?? "A lesson")
         + (display.isRecorded ? "" : " " + scene.keys.translated("Press space to begin."))
-      let number = passed.map { min($0 + 1, lesson.total) } ?? 0
+      let stopNumber = currentStop.map { min($0 + 1, lesson.stopCount) } ?? 0
       return Narration(
-        text: text, place: "\(number)/\(lesson.total)", all: lesson.narrations,
-        more: linesOfStop)
+        text: text, progressLabel: "\(stopNumber)/\(lesson.stopCount)", allTexts: lesson.narrations,
+        detailLines: stopDetailLines)
     }
     return scene.classroom.tour.map { tour in
       let texts = Tour.texts.map {
         scene.ascii(scene.keys.translated($0)) + " Esc leaves the tour."
       }
-      return Narration(text: texts[tour.step], place: "\(tour.step + 1)/\(texts.count)", all: texts)
+      return Narration(
+        text: texts[tour.step], progressLabel: "\(tour.step + 1)/\(texts.count)", allTexts: texts)
     }
   }
 
   /// Returns the narration of a stop, or the text of the current question if the stop has no
   /// narration.
-  private func told(at stop: Int, of lesson: Lesson) -> String {
-    let narration = lesson.reached[stop].narration
-    let told = narration.isEmpty ? scene.activeQuestion?.question.text ?? "" : narration
-    return told.onOneLine + (glyphs.isASCII ? pointersTold : "")
+  private func narrationText(at stop: Int, of lesson: Lesson) -> String {
+    let narration = lesson.reachedStops[stop].narration
+    let stopText = narration.isEmpty ? scene.activeQuestion?.question.text ?? "" : narration
+    return stopText.onOneLine + (glyphs.isASCII ? pointerDescription : "")
   }
 
   /// Returns the lines for the current stop's question or assignment.
-  func linesOfStop(width: Int) -> [[Span]] {
+  func stopDetailLines(width: Int) -> [[Span]] {
     if let activeQuestion = scene.activeQuestion { return lines(activeQuestion, width: width) }
     return scene.lesson?.attempt.map { lines($0.attempt, width: width) } ?? []
   }
 
   /// The number of rows of lesson text that do not fit in the lesson panel.
-  var cutRows: Int {
+  var overflowRowCount: Int {
     guard let narration else { return 0 }
     let region = BodyLayout(scene).lesson
-    let width = region.columns - 2 - narration.place.columns - 2
-    let lines = [Span(narration.text)].wrapped(width: width).count + narration.more(width).count
+    let width = region.columns - 2 - narration.progressLabel.columns - 2
+    let lines =
+      [Span(narration.text)].wrapped(width: width).count + narration.detailLines(width).count
     return max(lines - region.rows, 0)
   }
 
   func drawLesson(_ buffer: inout CellBuffer, _ region: Region) {
     guard let narration, region.rows > 0 else { return }
     let style = Style(.lesson)
-    let number = narration.place + " "
-    let width = region.columns - 2 - number.columns - 1
-    let lines = [Span(narration.text, style)].wrapped(width: width) + narration.more(width)
+    let progressText = narration.progressLabel + " "
+    let width = region.columns - 2 - progressText.columns - 1
+    let lines = [Span(narration.text, style)].wrapped(width: width) + narration.detailLines(width)
     for row in 0..<region.rows {
       let y = region.y + row
       buffer.put(text(glyphs.margin), at: Position(x: region.x, y: y), style: style)
-      if row == 0 { buffer.put(number, at: Position(x: region.x + 2, y: y), style: .quiet) }
+      if row == 0 { buffer.put(progressText, at: Position(x: region.x + 2, y: y), style: .quiet) }
       guard row < lines.count else { continue }
-      let isCut = row == region.rows - 1 && lines.count > region.rows
-      let line = isCut ? lines[row] + [Span(" " + text(glyphs.ellipsis), style)] : lines[row]
+      let isTruncated = row == region.rows - 1 && lines.count > region.rows
+      let line = isTruncated ? lines[row] + [Span(" " + text(glyphs.ellipsis), style)] : lines[row]
       buffer.put(
-        line, at: Position(x: region.x + 2 + number.columns, y: y), maxWidth: width,
+        line, at: Position(x: region.x + 2 + progressText.columns, y: y), maxWidth: width,
         ellipsis: glyphs.ellipsis)
     }
   }
@@ -92,20 +95,23 @@ struct LessonDrawing: Drawing {
 
   /// Returns the height of the lesson panel: at most `narrationLimit` rows for narration alone, and
   /// `totalLimit` with a question or assignment.
-  func lessonRows(_ width: Int, atMost limit: Int, inAll most: Int) -> Int {
+  func lessonRows(_ width: Int, narrationLimit: Int, totalLimit: Int) -> Int {
     guard let narration else { return 0 }
     // Size the panel for the longest narration, so that the layout does not jump between stops.
-    let lines = narration.all.map { [Span($0)].wrapped(width: max(width - 8, 1)).count }
-    let usual = min(max(lines.max() ?? 0, 2), limit)
-    let room = max(width - 3 - narration.place.columns - 1, 1)
-    let more = narration.more(room)
-    if more.isEmpty { return usual }
-    return min(max([Span(narration.text)].wrapped(width: room).count + more.count, usual), most)
+    let lines = narration.allTexts.map { [Span($0)].wrapped(width: max(width - 8, 1)).count }
+    let narrationRows = min(max(lines.max() ?? 0, 2), narrationLimit)
+    let availableWidth = max(width - 3 - narration.progressLabel.columns - 1, 1)
+    let detailLines = narration.detailLines(availableWidth)
+    if detailLines.isEmpty { return narrationRows }
+    return min(
+      max(
+        [Span(narration.text)].wrapped(width: availableWidth).count + detailLines.count,
+        narrationRows), totalLimit)
   }
 
   /// A phrase that names the items the lesson points at, for displays that cannot show highlights.
-  var pointersTold: String {
-    let pointers = scene.pointers
+  var pointerDescription: String {
+    let pointers = scene.highlightTargets
     return pointers.isEmpty
       ? "" : " (look at \(pointers.map(\.text).joined(separator: ", and at ")))"
   }

@@ -9,14 +9,15 @@ struct PointerDrawing: Drawing {
   let tab: any TabDefinition
 
   func drawPointers(_ buffer: inout CellBuffer, _ parts: [ScreenPart]) {
-    let page: Region? = parts.first { $0.name == "page" }?.region
-    for pointer in scene.pointers {
+    let tabRegion: Region? = parts.first { $0.name == "page" }?.region
+    for pointer in scene.highlightTargets {
       switch pointer {
-      case .cell(let replica, let milestone, let n):
+      case .milestone(let replica, let milestone, let n):
         for part in parts where part.name == replica.description {
           markSequence(&buffer, part, n)
         }
-        if let page, let cell = tab.region(of: WhyCell(n, milestone), at: replica, in: page, scene)
+        if let tabRegion,
+          let cell = tab.region(of: WhyCell(n, milestone), at: replica, in: tabRegion, scene)
         {
           buffer.restyle(cell) { $0.reverse.underline }
         }
@@ -25,8 +26,8 @@ struct PointerDrawing: Drawing {
         for part in parts where part.name == "in flight" {
           mark(&buffer, part, rows: part.region.y..<part.region.endY) { $0 == .message(id) }
         }
-        if let page, let place = tab.region(ofCopy: id, in: page, scene) {
-          buffer.restyle(place) { $0.reverse.underline }
+        if let tabRegion, let messageRegion = tab.region(ofCopy: id, in: tabRegion, scene) {
+          buffer.restyle(messageRegion) { $0.reverse.underline }
         }
       case .replica(let replica), .timer(.replica(let replica), _):
         markName(replica.description, &buffer, parts)
@@ -52,11 +53,11 @@ struct PointerDrawing: Drawing {
   /// Highlights every cell whose click target satisfies the predicate.
   private func mark(
     _ buffer: inout CellBuffer, _ part: ScreenPart, rows: Range<Int>,
-    _ isMeant: (ClickTarget) -> Bool
+    _ shouldHighlight: (ClickTarget) -> Bool
   ) {
     for y in rows {
       for x in part.region.x..<part.region.endX
-      where part.target(at: Position(x: x, y: y)).map(isMeant) == true {
+      where part.target(at: Position(x: x, y: y)).map(shouldHighlight) == true {
         buffer.restyle(Region(x: x, y: y, columns: 1, rows: 1)) { $0.reverse.underline }
       }
     }
@@ -65,11 +66,13 @@ struct PointerDrawing: Drawing {
   /// Highlights the first occurrence of a name on the tab; a replica's name is looked for in the
   /// replica's own pane, if it has one.
   private func markName(_ name: String, _ buffer: inout CellBuffer, _ parts: [ScreenPart]) {
-    let pages = parts.filter { !Self.frame.contains($0.name) }
-    let own = pages.filter { $0.name == name }
-    for part in own.isEmpty ? pages : own {
+    let tabParts = parts.filter { !Self.surroundingPartNames.contains($0.name) }
+    let matchingPanes = tabParts.filter { $0.name == name }
+    for part in matchingPanes.isEmpty ? tabParts : matchingPanes {
       for y in part.region.y..<part.region.endY {
-        guard let x = place(of: name, in: buffer.row(y).map(\.glyph), part.region) else { continue }
+        guard let x = column(of: name, in: buffer.row(y).map(\.glyph), part.region) else {
+          continue
+        }
         buffer.restyle(Region(x: x, y: y, columns: name.columns, rows: 1)) { $0.reverse.underline }
         return
       }
@@ -77,20 +80,20 @@ struct PointerDrawing: Drawing {
   }
 
   /// The names of the screen parts that surround every tab, in which nothing is highlighted.
-  private static let frame = [
+  private static let surroundingPartNames = [
     "header", "pages", "lesson", "next", "commentary", "timeline", "footer",
   ]
 
   /// Returns the column at which `name` first occurs as a whole word in the row.
-  private func place(of name: String, in row: [Unicode.Scalar], _ region: Region) -> Int? {
-    let wanted = Array(name.unicodeScalars)
-    func isOfWord(_ x: Int) -> Bool {
+  private func column(of name: String, in row: [Unicode.Scalar], _ region: Region) -> Int? {
+    let nameScalars = Array(name.unicodeScalars)
+    func isWordCharacter(_ x: Int) -> Bool {
       row.indices.contains(x)
         && (row[x].properties.isAlphabetic || row[x].properties.numericType != nil || row[x] == "-")
     }
-    return (region.x..<max(region.endX - wanted.count + 1, region.x)).first { x in
-      row[x..<(x + wanted.count)].elementsEqual(wanted) && !isOfWord(x - 1)
-        && !isOfWord(x + wanted.count)
+    return (region.x..<max(region.endX - nameScalars.count + 1, region.x)).first { x in
+      row[x..<(x + nameScalars.count)].elementsEqual(nameScalars) && !isWordCharacter(x - 1)
+        && !isWordCharacter(x + nameScalars.count)
     }
   }
 }

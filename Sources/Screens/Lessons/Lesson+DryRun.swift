@@ -6,26 +6,26 @@ extension Model {
   /// Presses Space through the whole lesson, and returns a problem for a stop that is unreachable
   /// or whose text is cut off.
   package mutating func dryRunLesson() -> [(line: Int, text: String)] {
-    var troubles: [(line: Int, text: String)] = []
-    let total = lesson?.total ?? 0
+    var problems: [(line: Int, text: String)] = []
+    let total = lesson?.stopCount ?? 0
     for stop in 0..<total {
       _ = update(.key(.character(" ")))
-      guard let lesson, lesson.reached.count == stop + 1 else {
+      guard let lesson, lesson.reachedStops.count == stop + 1 else {
         let line = lesson?.line(of: stop).map { lesson?.scenario.lines[$0].number ?? 1 } ?? 1
         let reason = notice.map { ": \($0.text)" } ?? ""
-        troubles.append((line, "pressing space does not reach this stop\(reason)"))
+        problems.append((line, "pressing space does not reach this stop\(reason)"))
         break
       }
-      let number = lesson.line(of: stop).map { lesson.scenario.lines[$0].number }
-      let rows = LessonDrawing(scene: Scene(self)).cutRows
+      let lineNumber = lesson.line(of: stop).map { lesson.scenario.lines[$0].number }
+      let rows = LessonDrawing(scene: Scene(self)).overflowRowCount
       if rows > 0 {
-        troubles.append(
+        problems.append(
           (
-            number ?? lesson.scenario.lines.last?.number ?? 1,
+            lineNumber ?? lesson.scenario.lines.last?.number ?? 1,
             "the text of this stop is cut off at 80x24; it needs \(pluralised(rows, "more row"))"
           ))
       }
     }
-    return troubles
+    return problems
   }
 }

@@ -13,38 +13,42 @@ package struct Lesson: Sendable {
     /// The index of the history branch that holds the stop; nil if that branch was deleted.
     var branch: Int?
     /// The last step of the branch at the time the stop was reached; nil if unknown.
-    var end: Int?
+    var branchEnd: Int?
     let narration: String
   }
 
   /// The stops reached so far.
-  var reached: [Stop] = []
+  var reachedStops: [Stop] = []
   /// The index of the most recently visited stop.
-  var visited: Int?
+  var lastVisitedStop: Int?
   /// The index of the next scenario line to run.
-  var position = 0
+  var nextLineIndex = 0
 
   /// Creates a lesson whose first stops were already reached at the given moments; with no moments,
   /// the lesson starts afresh.
-  package init(_ scenario: Scenario, reached: [Moment] = []) {
+  package init(_ scenario: Scenario, reachedStops: [Moment] = []) {
     self.scenario = scenario
     narrations = Self.narrations(scenario)
-    stops = scenario.stops
-    let known = reached.prefix(narrations.count)
-    self.reached = zip(known, narrations).map { moment, narration in
+    stopLineIndices = scenario.stops
+    let restoredMoments = reachedStops.prefix(narrations.count)
+    self.reachedStops = zip(restoredMoments, narrations).map { moment, narration in
       Stop(step: moment.step, branch: moment.branch, narration: narration)
     }
-    position =
-      known.isEmpty
-      ? 0 : known.count <= stops.count ? stops[known.count - 1] + 1 : scenario.lines.count
-    skipParts()
+    nextLineIndex =
+      restoredMoments.isEmpty
+      ? 0
+      : restoredMoments.count <= stopLineIndices.count
+        ? stopLineIndices[restoredMoments.count - 1] + 1 : scenario.lines.count
+    skipStopDetailLines()
   }
 
   /// Skips the lines that only add detail to the previous stop, so that the lesson counts as over
   /// after its last stop.
-  private mutating func skipParts() {
-    while position > 0, position < scenario.lines.count, scenario.lines[position].statement.isPart {
-      position += 1
+  private mutating func skipStopDetailLines() {
+    while nextLineIndex > 0, nextLineIndex < scenario.lines.count,
+      scenario.lines[nextLineIndex].statement.belongsToPreviousStop
+    {
+      nextLineIndex += 1
     }
   }
 
@@ -56,37 +60,37 @@ package struct Lesson: Sendable {
 
   /// Records a newly reached stop; `position` is the index of the scenario line that follows it.
   mutating func reach(_ stop: Stop, before position: Int) {
-    reached.append(stop)
-    visited = reached.count - 1
-    self.position = position
-    skipParts()
+    reachedStops.append(stop)
+    lastVisitedStop = reachedStops.count - 1
+    self.nextLineIndex = position
+    skipStopDetailLines()
   }
 
   /// Updates the stops' branch indices after branches were deleted, given the branch names by their
   /// old index.
-  mutating func renumber(_ names: [String], as history: History) {
-    for index in reached.indices {
-      reached[index].branch = reached[index].branch.flatMap {
-        names.indices.contains($0) ? history.index(named: names[$0]) : nil
+  mutating func updateBranchIndices(_ oldNames: [String], toMatch history: History) {
+    for index in reachedStops.indices {
+      reachedStops[index].branch = reachedStops[index].branch.flatMap {
+        oldNames.indices.contains($0) ? history.index(named: oldNames[$0]) : nil
       }
     }
   }
 
   /// The number of stops, counting the end of the scenario.
-  package var total: Int { scenario.stopCount }
+  package var stopCount: Int { scenario.stopCount }
 
   /// The indices of the scenario lines at which the lesson pauses.
-  let stops: [Int]
+  let stopLineIndices: [Int]
   /// The user's responses, keyed by the index of the scenario line that asks the question.
   var answers: [Int: QuestionResponse] = [:]
   /// The user's progress on the current stop's assignment.
   var attempt: (stop: Int, attempt: Attempt)?
   /// The index of the stop that the user is jumping to, while the stops before it are played.
-  var wanted: Int?
+  var targetStop: Int?
   /// Whether the restart key was just pressed, so that a second press restarts the lesson.
-  var asksToBegin = false
+  var awaitsRestartConfirmation = false
   /// The number of hints shown for the current assignment.
-  var hints = 0
+  var shownHintCount = 0
 
   /// The narration text of each stop.
   let narrations: [String]
@@ -120,30 +124,31 @@ package struct Lesson: Sendable {
     }
   }
 
-  var isOver: Bool { position >= scenario.lines.count }
+  var isOver: Bool { nextLineIndex >= scenario.lines.count }
 
   /// Returns the index of the latest stop at or before the current step; nil before the first stop.
   ///
   /// A stop does not count if the current branch forked before it.
-  package func lastPassed(in history: History) -> Int? {
+  package func lastPassedStop(in history: History) -> Int? {
     // If several stops share the current step, prefer the one visited last.
-    if let visited, reached.indices.contains(visited), reached[visited].step == history.step,
-      isPassed(reached[visited], in: history)
+    if let lastVisitedStop, reachedStops.indices.contains(lastVisitedStop),
+      reachedStops[lastVisitedStop].step == history.step,
+      isPassed(reachedStops[lastVisitedStop], in: history)
     {
-      return visited
+      return lastVisitedStop
     }
-    let passed = reached.indices.filter { isPassed(reached[$0], in: history) }
-    return passed.max { (reached[$0].step, $0) < (reached[$1].step, $1) }
+    let passedStops = reachedStops.indices.filter { isPassed(reachedStops[$0], in: history) }
+    return passedStops.max { (reachedStops[$0].step, $0) < (reachedStops[$1].step, $1) }
   }
 
   private func isPassed(_ stop: Stop, in history: History) -> Bool {
-    stop.step <= history.step && stop.isOnLine(of: history)
+    stop.step <= history.step && stop.isOnCurrentBranch(of: history)
   }
 }
 
 extension Lesson.Stop {
   /// Returns whether the history's current branch passes through this stop.
-  func isOnLine(of history: History) -> Bool {
+  func isOnCurrentBranch(of history: History) -> Bool {
     guard let branch, history.branches.indices.contains(branch), step <= history.end else {
       return false
     }
@@ -157,15 +162,15 @@ extension Model {
     isRunning = false
     classroom.quizSession = nil
     guard let lesson else { return }
-    let next = lesson.lastPassed(in: history).map { $0 + 1 } ?? 0
-    if next < lesson.reached.count {
+    let next = lesson.lastPassedStop(in: history).map { $0 + 1 } ?? 0
+    if next < lesson.reachedStops.count {
       visit(next)
     } else if lesson.isOver, let attempt = lesson.attempt?.attempt, !attempt.isSolved,
       !attempt.assignment.goals.isEmpty
     {
-      showRefusal("reach the goals first; \(hint(.help))")
+      showError("reach the goals first; \(hint(.help))")
     } else if lesson.isOver {
-      showRefusal("the lesson is over; \(hint(.afterLesson))")
+      showError("the lesson is over; \(hint(.afterLesson))")
     } else {
       returnToLesson()
       playToStop()
@@ -175,9 +180,9 @@ extension Model {
   /// Returns to the last stop reached, or to the start of the lesson, wherever the user has moved
   /// since.
   mutating func returnToLesson() {
-    if let last = lesson?.reached.indices.last {
+    if let last = lesson?.reachedStops.indices.last {
       visit(last)
-    } else if history.step > 0, lesson?.position == 0 {
+    } else if history.step > 0, lesson?.nextLineIndex == 0 {
       history.go(to: 0, step: 0)
     }
   }
@@ -186,9 +191,9 @@ extension Model {
   mutating func goTo(stop: Int) {
     isRunning = false
     guard let lesson else { return }
-    guard stop >= lesson.reached.count else { return visit(stop) }
+    guard stop >= lesson.reachedStops.count else { return visit(stop) }
     returnToLesson()
-    self.lesson?.wanted = stop
+    self.lesson?.targetStop = stop
     playToStop()
   }
 
@@ -196,15 +201,15 @@ extension Model {
   mutating func previousStop() {
     isRunning = false
     classroom.quizSession = nil
-    guard let lesson else { return showRefusal("no lesson is open; \(hint(.demos))") }
-    guard let passed = lesson.lastPassed(in: history) else {
+    guard let lesson else { return showError("no lesson is open; \(hint(.demos))") }
+    guard let currentStop = lesson.lastPassedStop(in: history) else {
       goToStart()
       return
     }
-    if lesson.reached[passed].step < history.step {
-      visit(passed)
-    } else if passed > 0 {
-      visit(passed - 1)
+    if lesson.reachedStops[currentStop].step < history.step {
+      visit(currentStop)
+    } else if currentStop > 0 {
+      visit(currentStop - 1)
     } else {
       goToStart()
     }
@@ -213,8 +218,8 @@ extension Model {
   /// Shows a notice when the lesson continues on a new branch because the user added steps after
   /// the previous stop.
   mutating func reportLessonBranch() {
-    guard notice == nil, let stop = lesson?.reached.dropLast().last, let branch = stop.branch,
-      let end = stop.end, history.branch != branch, history.branches.indices.contains(branch),
+    guard notice == nil, let stop = lesson?.reachedStops.dropLast().last, let branch = stop.branch,
+      let end = stop.branchEnd, history.branch != branch, history.branches.indices.contains(branch),
       history.branches[branch].end > end
     else { return }
     // A search adds one step to the lesson's branch, and puts its result on another.
@@ -228,10 +233,10 @@ extension Model {
   }
 
   mutating func visit(_ index: Int) {
-    guard let stop = lesson?.reached[index] else { return }
-    lesson?.visited = index
+    guard let stop = lesson?.reachedStops[index] else { return }
+    lesson?.lastVisitedStop = index
     guard let branch = stop.branch, history.branches.indices.contains(branch) else {
-      return showRefusal("the branch with this stop was deleted; \(hint(.openAgain))")
+      return showError("the branch with this stop was deleted; \(hint(.restartLesson))")
     }
     if history.branch == branch {
       history.seek(stop.step)
@@ -252,13 +257,15 @@ extension Model {
     guard playback.direction == nil, let lesson else { return false }
     // The user controls the cluster until the assignment is solved; only the next-stop key skips it.
     if let attempt = lesson.attempt?.attempt, !attempt.isSolved { return false }
-    let passed = lesson.lastPassed(in: history)
-    let next = passed.map { $0 + 1 } ?? 0
-    if lesson.reached.indices.contains(next) {
-      let stop = lesson.reached[next]
-      guard stop.step > history.step, stop.isOnLine(of: history) else {
+    let currentStop = lesson.lastPassedStop(in: history)
+    let next = currentStop.map { $0 + 1 } ?? 0
+    if lesson.reachedStops.indices.contains(next) {
+      let stop = lesson.reachedStops[next]
+      guard stop.step > history.step, stop.isOnCurrentBranch(of: history) else {
         // If the user has done nothing since the last stop, the lesson continues to the next one.
-        guard let passed, lesson.reached[passed].step == history.step else { return false }
+        guard let currentStop, lesson.reachedStops[currentStop].step == history.step else {
+          return false
+        }
         visit(next)
         return true
       }
@@ -266,7 +273,7 @@ extension Model {
       return true
     }
     guard !lesson.isOver else { return false }
-    let start = lesson.reached.last?.step ?? 0
+    let start = lesson.reachedStops.last?.step ?? 0
     guard history.step == start else { return false }
     playToStop(running: true)
     return true
@@ -274,16 +281,19 @@ extension Model {
 
   /// Whether the current step is one of the lesson's stops.
   var isAtStop: Bool {
-    lesson?.reached.contains { $0.step == history.step && $0.isOnLine(of: history) } == true
+    lesson?.reachedStops.contains { $0.step == history.step && $0.isOnCurrentBranch(of: history) }
+      == true
   }
 
   /// Starts the lesson; restarting a lesson in progress takes a second key press as confirmation.
   mutating func beginLesson() {
-    guard let lesson, let passed = lesson.lastPassed(in: history) else { return nextStop() }
-    guard lesson.asksToBegin else {
-      self.lesson?.asksToBegin = true
+    guard let lesson, let currentStop = lesson.lastPassedStop(in: history) else {
+      return nextStop()
+    }
+    guard lesson.awaitsRestartConfirmation else {
+      self.lesson?.awaitsRestartConfirmation = true
       notice = Notice(
-        "this is stop \(passed + 1) of \(lesson.total); press again to restart the lesson")
+        "this is stop \(currentStop + 1) of \(lesson.stopCount); press again to restart the lesson")
       return
     }
     performTimeCommand(.goTo(step: 0, branch: nil))
@@ -296,14 +306,14 @@ extension Model {
   /// Applies the tab, selection and size that the lesson sets for the current stop; the user may
   /// change them afterwards.
   mutating func showLessonTab() {
-    guard let lesson, let stop = lesson.lastPassed(in: history) else { return }
-    let stage = lesson.scenario.display(
+    guard let lesson, let stop = lesson.lastPassedStop(in: history) else { return }
+    let stopDisplay = lesson.scenario.display(
       at: lesson.line(of: stop) ?? lesson.scenario.lines.count - 1)
-    if let replica = stage.replica { cursor.select(replica) }
-    if let isBig = stage.isBig { display.isLarge = isBig }
-    if let tabSelection = stage.tabSelection { show(tabSelection) }
+    if let replica = stopDisplay.replica { cursor.select(replica) }
+    if let isBig = stopDisplay.isBig { display.isLarge = isBig }
+    if let tabSelection = stopDisplay.tabSelection { show(tabSelection) }
     // Scroll to any rule that the lesson points at.
-    for case .rule(let rule) in stage.pointers { show(rule) }
+    for case .rule(let rule) in stopDisplay.highlights { show(rule) }
   }
 
   mutating func show(_ tabSelection: TabSelection) {
@@ -314,7 +324,7 @@ extension Model {
     case .diagram: (cursor.tab, tabs[DiagramTab.self].subject) = (.diagram, nil)
     case .ladder: cursor.tab = .ladder
     case .timeline: cursor.tab = .timeline
-    case .beside: cursor.tab = .compare
+    case .compare: cursor.tab = .compare
     case .quorums(let n): (cursor.tab, cursor.sequence) = (.quorums, n)
     case .viewChange(let view): (cursor.tab, tabs[ViewChangeTab.self].view) = (.viewChange, view)
     case .message(let reference):

@@ -7,8 +7,8 @@ struct QuizSession: Sendable {
   private var quiz: Quiz
   private var item: QuizItem
   private var guess: StudentAnswer?
-  private(set) var right = 0
-  private(set) var asked = 0
+  private(set) var correctCount = 0
+  private(set) var answeredCount = 0
 
   /// Starts a session with a question about the simulation's state; fails if no question applies.
   init?(seed: UInt64, about world: World) {
@@ -18,23 +18,23 @@ struct QuizSession: Sendable {
   }
 
   /// Moves to the next question; returns false if there is none.
-  mutating func goOn(about world: World) -> Bool {
+  mutating func moveToNextQuestion(about world: World) -> Bool {
     guard let next = quiz.next(about: world) else { return false }
     (item, guess) = (next, nil)
     return true
   }
 
-  mutating func take(_ guess: StudentAnswer) {
+  mutating func recordAnswer(_ guess: StudentAnswer) {
     guard self.guess == nil else { return }
     self.guess = guess
-    asked += 1
-    if item.solution.isRight(guess) { right += 1 }
+    answeredCount += 1
+    if item.solution.isRight(guess) { correctCount += 1 }
   }
 
   var activeQuestion: ActiveQuestion {
     ActiveQuestion(
       question: item.question,
-      answered: QuestionResponse(guess: guess, solution: guess == nil ? nil : item.solution))
+      response: QuestionResponse(guess: guess, solution: guess == nil ? nil : item.solution))
   }
 }
 
@@ -43,16 +43,18 @@ extension Model {
   /// current step.
   mutating func askOrAnswer() {
     if let activeQuestion, !activeQuestion.isRevealed {
-      if !display.isPlainMode { open("answer ") }
+      if !display.isPlainMode { openPrompt("answer ") }
       return
     }
-    if let obstacle = Quiz.obstacle(in: world) { return showRefusal(obstacle) }
+    if let obstacle = Quiz.unavailableReason(in: world) { return showError(obstacle) }
     // Seed with the step number, so that a given step always produces the same questions.
-    var next = classroom.quizSession ?? QuizSession(seed: UInt64(history.step), about: world)
-    let isFound = classroom.quizSession == nil ? next != nil : next?.goOn(about: world) == true
-    classroom.quizSession = next
-    if !isFound {
-      showRefusal("there are no quiz questions about this step; \(hint(.goOn))")
+    var session = classroom.quizSession ?? QuizSession(seed: UInt64(history.step), about: world)
+    let hasQuestion =
+      classroom.quizSession == nil
+      ? session != nil : session?.moveToNextQuestion(about: world) == true
+    classroom.quizSession = session
+    if !hasQuestion {
+      showError("there are no quiz questions about this step; \(hint(.continueStepping))")
     }
   }
 }

@@ -4,15 +4,15 @@ internal import Scenarios
 /// The exercises that the user has solved, each with the fewest commands used.
 package struct SolvedExercises: Hashable, Sendable {
   /// The fewest commands used to solve each exercise, keyed by exercise name.
-  package private(set) var fewest: [String: Int] = [:]
+  package private(set) var fewestCommands: [String: Int] = [:]
 
-  package init(_ fewest: [String: Int] = [:]) { self.fewest = fewest }
+  package init(_ fewestCommands: [String: Int] = [:]) { self.fewestCommands = fewestCommands }
 
-  package mutating func note(_ name: String, commands count: Int) {
-    fewest[name] = min(count, fewest[name] ?? .max)
+  package mutating func recordSolution(_ name: String, commands count: Int) {
+    fewestCommands[name] = min(count, fewestCommands[name] ?? .max)
   }
 
-  package mutating func forget(_ name: String) { fewest[name] = nil }
+  package mutating func markUnsolved(_ name: String) { fewestCommands[name] = nil }
 }
 
 extension Model {
@@ -24,7 +24,7 @@ extension Model {
   /// Whether an exercise is open that the user has never solved, regardless of the current step.
   var isExerciseUnsolved: Bool {
     lesson?.scenario.exercise != nil && !hasSolvedTask
-      && openExercise.flatMap { library.solved.fewest[$0.name] } == nil
+      && openExercise.flatMap { library.solved.fewestCommands[$0.name] } == nil
   }
 
   private var exercises: [DemoFile] { library.demos.filter { $0.kind == .exercise } }
@@ -38,27 +38,28 @@ extension Model {
 
   /// The exercise selected on the Start tab.
   private var chosenExercise: DemoFile? {
-    guard case .demo(let place) = tabs[StartTab.self].selectedRow(in: Scene(self)),
-      library.demos[place].kind == .exercise
+    guard case .demo(let index) = tabs[StartTab.self].selectedRow(in: Scene(self)),
+      library.demos[index].kind == .exercise
     else { return nil }
-    return library.demos[place]
+    return library.demos[index]
   }
 
   /// The first unsolved exercise after the open one, wrapping around to the start of the list.
   var nextExercise: DemoFile? {
-    let open = exercises.filter { library.solved.fewest[$0.name] == nil }
-    let here = openExercise.flatMap { library.demos.firstIndex(of: $0) } ?? -1
-    return open.first { (library.demos.firstIndex(of: $0) ?? 0) > here } ?? open.first
+    let unsolved = exercises.filter { library.solved.fewestCommands[$0.name] == nil }
+    let currentIndex = openExercise.flatMap { library.demos.firstIndex(of: $0) } ?? -1
+    return unsolved.first { (library.demos.firstIndex(of: $0) ?? 0) > currentIndex }
+      ?? unsolved.first
   }
 
   /// Records a solved task, and shows its command count next to the shortest known solution.
   mutating func recordSolvedTask(_ attempt: Attempt) {
     guard attempt.assignment.isTask else { return }
     if let openExercise {
-      library.solved.note(openExercise.name, commands: attempt.commands.count)
+      library.solved.recordSolution(openExercise.name, commands: attempt.commands.count)
     }
     notice = Notice(
-      "solved with \(pluralised(attempt.commands.count, "command")) (\(shortest(attempt.assignment)))"
+      "solved with \(pluralised(attempt.commands.count, "command")) (\(shortestSolutionText(attempt.assignment)))"
         + overallProgress)
   }
 
@@ -67,35 +68,35 @@ extension Model {
   private var overallProgress: String {
     if exercises.isEmpty { return "" }
     if nextExercise == nil { return "; you have solved every exercise" }
-    let count: Int = exercises.count { library.solved.fewest[$0.name] != nil }
+    let count: Int = exercises.count { library.solved.fewestCommands[$0.name] != nil }
     return "; \(count) of \(exercises.count) exercises solved; \(hint(.nextExercise))"
   }
 
-  private func shortest(_ assignment: Assignment) -> String {
-    let way = assignment.solution.filter(\.counts).map(\.text)
-    return way.isEmpty
+  private func shortestSolutionText(_ assignment: Assignment) -> String {
+    let commands = assignment.solution.filter(\.countsTowardsLimit).map(\.text)
+    return commands.isEmpty
       ? "no command is needed"
-      : "shortest known solution: \(way.joined(separator: ", "))"
+      : "shortest known solution: \(commands.joined(separator: ", "))"
   }
 
   /// Shows the reference solution, but only once the user has solved the task.
   mutating func showSolution() {
     guard let attempt = lesson?.attempt?.attempt, !attempt.assignment.solution.isEmpty else {
-      return showRefusal("there is nothing to solve here")
+      return showError("there is nothing to solve here")
     }
     notice =
       attempt.isSolved
       ? Notice(attempt.assignment.solution.map(\.text).joined(separator: "; "))
-      : Notice(refusal: "solve the task first to see the solution; \(hint(.hints))")
+      : Notice(error: "solve the task first to see the solution; \(hint(.hints))")
   }
 
   /// Restarts the exercise, as if it had never been solved.
   mutating func resetExercise() -> UpdateEffect {
     guard let exercise = tab == .start ? chosenExercise : openExercise else {
-      showRefusal("no exercise is open; \(hint(.demos))")
+      showError("no exercise is open; \(hint(.demos))")
       return .none
     }
-    library.solved.forget(exercise.name)
+    library.solved.markUnsolved(exercise.name)
     // An exercise reset from the Start tab's list is not opened.
     if tab == .start {
       notice = Notice("\(exercise.name) is now marked as unsolved")
@@ -108,7 +109,7 @@ extension Model {
   mutating func showExercises() {
     cursor.tab = .start
     guard let exercise = nextExercise ?? exercises.first else {
-      return showRefusal("no exercises were found with the demos")
+      return showError("no exercises were found with the demos")
     }
     update(StartTab.self) { $0.select(demoAt: exercise.path, in: $1.scene) }
   }

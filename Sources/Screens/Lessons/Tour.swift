@@ -10,9 +10,9 @@ package struct Tour: Hashable, Sendable {
   /// The zero-based index of the tour step being shown.
   package internal(set) var step = 0
   /// The counters at the time this tour step was first shown.
-  var start = Counters()
+  var initialCounters = Counters()
   /// Whether the user went back to an already completed step, which must not advance automatically.
-  var isPassed = false
+  var requiresManualAdvance = false
 
   /// The step and request counts by which the tour detects that the user has done what it asked.
   struct Counters: Hashable, Sendable {
@@ -39,11 +39,13 @@ extension Model {
       return
     }
     guard lesson == nil else {
-      return showRefusal(
+      return showError(
         "the tour cannot run while a lesson is open; press S and start a new cluster first"
       )
     }
-    (classroom.tour, cursor.tab, overlay) = (Tour(start: standing), .cluster, nil)
+    (classroom.tour, cursor.tab, overlay) = (
+      Tour(initialCounters: currentTourCounters), .cluster, nil
+    )
   }
 
   mutating func leaveTour() {
@@ -53,18 +55,18 @@ extension Model {
 
   /// Moves the tour forwards or backwards by `distance` steps, whether or not the current step is
   /// complete.
-  mutating func turnTour(by distance: Int) {
+  mutating func moveTour(by distance: Int) {
     guard let step = classroom.tour?.step else { return }
     guard step + distance >= 0 else {
-      return showRefusal("this is the first step of the tour; press Esc to leave")
+      return showError("this is the first step of the tour; press Esc to leave")
     }
     guard step + distance < Tour.texts.count else {
       endTour()
       return
     }
-    classroom.tour = Tour(step: step + distance, start: standing)
+    classroom.tour = Tour(step: step + distance, initialCounters: currentTourCounters)
     let isDone = isTourStepDone
-    classroom.tour?.isPassed = distance < 0 && isDone
+    classroom.tour?.requiresManualAdvance = distance < 0 && isDone
   }
 
   private mutating func endTour() {
@@ -73,7 +75,7 @@ extension Model {
       "end of the tour; press S for demos, b for more faults, y for explanations, ? for help")
   }
 
-  private var standing: Tour.Counters {
+  private var currentTourCounters: Tour.Counters {
     Tour.Counters(
       step: history.step,
       requests: world.clients.reduce(0) { $0 + $1.lastTimestamp.number + $1.queue.count })
@@ -82,11 +84,12 @@ extension Model {
   private var isTourStepDone: Bool {
     guard let tour = classroom.tour else { return false }
     return switch tour.step {
-    case 0: history.step > tour.start.step
-    case 1: tab == .network && history.step > tour.start.step
-    case 2: tab == .diagram && history.step > tour.start.step
+    case 0: history.step > tour.initialCounters.step
+    case 1: tab == .network && history.step > tour.initialCounters.step
+    case 2: tab == .diagram && history.step > tour.initialCounters.step
     case 3:
-      standing.requests > tour.start.requests && cluster.replicas.contains(where: world.isCrashed)
+      currentTourCounters.requests > tour.initialCounters.requests
+        && cluster.replicas.contains(where: world.isCrashed)
 
     default: world.hasChangedView
     }
@@ -95,11 +98,11 @@ extension Model {
   /// Advances the tour if the current step is complete; called after every input.
   mutating func refreshTour() {
     // Do not advance while an error is shown, so that the user can read it; Space still advances.
-    guard classroom.tour != nil, notice?.isRefusal != true, !isWorking else { return }
+    guard classroom.tour != nil, notice?.isError != true, !isWorking else { return }
     guard isTourStepDone else {
-      classroom.tour?.isPassed = false
+      classroom.tour?.requiresManualAdvance = false
       return
     }
-    if classroom.tour?.isPassed == false { turnTour(by: 1) }
+    if classroom.tour?.requiresManualAdvance == false { moveTour(by: 1) }
   }
 }

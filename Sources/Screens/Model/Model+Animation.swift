@@ -2,26 +2,26 @@ internal import PBFT
 internal import Simulation
 
 /// The animation, during playback, of the simulated time from one significant event to the next.
-struct Motion: Hashable, Sendable {
+struct PlaybackAnimation: Hashable, Sendable {
   /// The duration of one frame, at 30 frames per second.
-  static let frame: Duration = .milliseconds(33)
+  static let frameDuration: Duration = .milliseconds(33)
 
   let firstStep: Int
   let start: Instant
   /// The simulated time of each event covered; all but the last are routine events, such as STATUS
   /// messages.
-  let times: [Instant]
+  let eventTimes: [Instant]
   /// Whether the last event delivers a message; otherwise the cluster is idle until a timer fires.
   let endsWithDelivery: Bool
   /// The step that playback has reached; the animation is stale if the history is at any other
   /// step.
-  var reached: Moment
+  var currentMoment: Moment
   /// The completed fraction of the animation, from 0 to 1.
   var progress: Double = 0
 
-  var end: Instant { times.last ?? start }
+  var end: Instant { eventTimes.last ?? start }
 
-  var instant: Instant { start.moved(to: end, by: progress) }
+  var instant: Instant { start.interpolated(to: end, by: progress) }
 
   /// Returns the animation's length in microseconds of real time.
   ///
@@ -38,7 +38,7 @@ struct Motion: Hashable, Sendable {
 ///
 /// The replicas show their new state at once.
 struct StepAnimation: Hashable, Sendable {
-  static let frames: Int = 6
+  static let frameCount: Int = 6
 
   let start: Instant
   /// The messages that were in flight before the step.
@@ -52,7 +52,7 @@ struct StepAnimation: Hashable, Sendable {
 }
 
 extension Instant {
-  fileprivate func moved(to end: Instant, by fraction: Double) -> Instant {
+  fileprivate func interpolated(to end: Instant, by fraction: Double) -> Instant {
     self + Duration(microseconds: Int(Double(end.microseconds - microseconds) * fraction))
   }
 }
@@ -61,26 +61,27 @@ extension Model {
   /// The real time until the next playback tick.
   var motionInterval: Duration {
     guard let motion = playback.motion else { return preferences.speed.interval }
-    let rest: Duration = Duration(
+    let remaining: Duration = Duration(
       microseconds: Int((motion.length(at: preferences.speed) * (1 - motion.progress)).rounded(.up))
     )
-    return isAnimated ? min(rest, Motion.frame) : rest
+    return isAnimated ? min(remaining, PlaybackAnimation.frameDuration) : remaining
   }
 
   /// Advances the playback animation by one tick, and returns the number of events that are now
   /// due.
-  mutating func takeFrame() -> Int {
+  mutating func advanceFrame() -> Int {
     guard var next = playback.motion else { return preferences.speed.stepsPerTick }
     next.progress += Double(motionInterval.microseconds) / next.length(at: preferences.speed)
     let isOver: Bool = next.progress > 0.9999
     playback.motion = isOver ? nil : next
-    let due: Int = isOver ? next.times.count : next.times.dropLast().count { $0 <= next.instant }
-    return next.firstStep + due - history.step
+    let dueCount: Int =
+      isOver ? next.eventTimes.count : next.eventTimes.dropLast().count { $0 <= next.instant }
+    return next.firstStep + dueCount - history.step
   }
 
   /// Discards a stale playback animation and plans the next one; called after every input.
   mutating func refreshMotion() {
-    if playback.motion?.reached != moment(history.step) || playback.direction == .backwards
+    if playback.motion?.currentMoment != moment(history.step) || playback.direction == .backwards
       || preferences.speed.stepsPerTick > 1
     {
       playback.motion = nil
@@ -88,18 +89,18 @@ extension Model {
     guard playback.direction == .forwards, playback.motion == nil,
       preferences.speed.stepsPerTick == 1
     else { return }
-    var ahead: Model = self
-    let times: [Instant] = ahead.advanceOverHousekeeping()
+    var lookahead: Model = self
+    let times: [Instant] = lookahead.advanceOverHousekeeping()
     guard !times.isEmpty else { return }
-    playback.motion = Motion(
-      firstStep: history.step, start: world.now, times: times,
-      endsWithDelivery: ahead.history.recent.last?.first?.kind.copy != nil,
-      reached: moment(history.step))
+    playback.motion = PlaybackAnimation(
+      firstStep: history.step, start: world.now, eventTimes: times,
+      endsWithDelivery: lookahead.history.recentEvents.last?.first?.kind.messageWithID != nil,
+      currentMoment: moment(history.step))
   }
 
   mutating func animate(_ animation: StepAnimation) {
     let showsMessages: Bool =
-      tab == .network || tab == .diagram || tab == .cluster && display.hasRoomForPictures
+      tab == .network || tab == .diagram || tab == .cluster && display.fitsNetworkOrDiagram
     guard preferences.hasMotion, showsMessages, !display.isPlainMode, animation.start != world.now
     else { return }
     playback.stepAnimation = animation
@@ -107,7 +108,7 @@ extension Model {
 
   mutating func continueStepAnimation() {
     playback.stepAnimation?.frame += 1
-    if playback.stepAnimation?.frame == StepAnimation.frames { playback.stepAnimation = nil }
+    if playback.stepAnimation?.frame == StepAnimation.frameCount { playback.stepAnimation = nil }
   }
 }
 
@@ -116,8 +117,8 @@ extension SharedState {
   /// the last event.
   var shownInstant: Instant? {
     if let stepAnimation = playback.stepAnimation {
-      return stepAnimation.start.moved(
-        to: world.now, by: Double(stepAnimation.frame) / Double(StepAnimation.frames))
+      return stepAnimation.start.interpolated(
+        to: world.now, by: Double(stepAnimation.frame) / Double(StepAnimation.frameCount))
     }
     return isAnimated ? playback.motion?.instant : nil
   }

@@ -10,7 +10,7 @@ extension Model {
   /// The current position and simulation state, captured before an update.
   ///
   /// The copy is cheap: only the parts that change afterwards are duplicated.
-  var start: (moment: Moment, world: World) { (moment(history.step), world) }
+  var stateSnapshot: (moment: Moment, world: World) { (moment(history.step), world) }
 
   /// Stores the simulation state of the step before the current one.
   ///
@@ -19,9 +19,9 @@ extension Model {
   mutating func updatePreviousWorld(_ start: (moment: Moment, world: World)) {
     let step = history.step
     // A replaced history is detected by a different configuration or simulated time.
-    let isSame = start.world.configuration == world.configuration
-    if isSame, moment(step) == start.moment, start.world.now == world.now { return }
-    if isSame, step > 0, moment(step - 1) == start.moment {
+    let hasSameConfiguration = start.world.configuration == world.configuration
+    if hasSameConfiguration, moment(step) == start.moment, start.world.now == world.now { return }
+    if hasSameConfiguration, step > 0, moment(step - 1) == start.moment {
       lookups.previousWorld = start.world
     } else {
       lookups.previousWorld = history.previousWorld
@@ -29,7 +29,7 @@ extension Model {
   }
 
   /// Finishes all the history scans that the current tab needs.
-  package mutating func lookUpAll() {
+  package mutating func finishHistoryScans() {
     while isLookingUp, !isRunning { _ = update(.tick) }
   }
 }

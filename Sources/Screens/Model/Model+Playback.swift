@@ -14,7 +14,7 @@ extension Model {
       playback.direction = nil
     } else if history.step == history.end, world.next == nil {
       playback.direction = nil
-      showRefusal(nothingMore)
+      showError(noPendingEventsMessage)
     } else {
       playback.direction = .forwards
     }
@@ -28,7 +28,7 @@ extension Model {
     }
     guard history.step > 0 else {
       playback.direction = nil
-      return showRefusal("already at the first step")
+      return showError("already at the first step")
     }
     playback.direction = .backwards
   }
@@ -42,12 +42,12 @@ extension Model {
   }
 
   private mutating func tickForwards() {
-    for _ in 0..<takeFrame() {
+    for _ in 0..<advanceFrame() {
       let step = history.step
       guard advance() else { return }
-      let reached = moment(history.step)
-      playback.motion?.reached = reached
-      keepNote(leaving: step, for: history.step)
+      let currentMoment = moment(history.step)
+      playback.motion?.currentMoment = currentMoment
+      showPassedNote(from: step, to: history.step)
       if history.stoppedAt != nil {
         (playback.direction, playback.motion) = (nil, nil)
         reportBreakpoint()
@@ -55,44 +55,44 @@ extension Model {
       // Pause at an invariant violation, so that the user sees it before any further event.
       if history.marks(of: history.step).contains(.violation) {
         playback.direction = nil
-        tellViolation()
+        reportViolation()
       }
       if lesson != nil, isAtStop { playback.direction = nil }
       if playback.direction == nil { return }
     }
   }
 
-  private mutating func tellViolation() {
-    guard let gravest = world.gravestViolation else { return }
-    showRefusal("paused: \(gravest.invariant.name) is violated")
+  private mutating func reportViolation() {
+    guard let violation = world.gravestViolation else { return }
+    showError("paused: \(violation.invariant.name) is violated")
   }
 
   /// Shows the last note that playback passed as a notice, so that it stays readable until the next
   /// key.
-  private mutating func keepNote(leaving step: Int, for next: Int) {
-    let notes = history.notes(along: history.line(of: history.branch))
-    let passed =
+  private mutating func showPassedNote(from step: Int, to next: Int) {
+    let notes = history.notes(along: history.path(of: history.branch))
+    let passedNote =
       next > step
       ? notes.last { step..<next ~= $0.step } : notes.first { (next + 1)..<(step + 1) ~= $0.step }
-    if let passed { notice = Notice("step \(passed.step): \"\(passed.text)\"") }
+    if let passedNote { notice = Notice("step \(passedNote.step): \"\(passedNote.text)\"") }
   }
 
   private mutating func tickBackwards() {
     let step = history.step
-    let least = max(0, step - preferences.speed.stepsPerTick)
-    let violated = (max(least, 1)..<max(step, 1)).last {
+    let earliestStep = max(0, step - preferences.speed.stepsPerTick)
+    let violationStep = (max(earliestStep, 1)..<max(step, 1)).last {
       history.marks(of: $0).contains(.violation)
     }
-    let stop = history.latestMoment(
-      becoming: history.breakpoints, before: step, from: violated ?? least)
-    history.seek(stop?.step ?? violated ?? least)
-    keepNote(leaving: step, for: history.step)
-    if let stop {
+    let breakpointHit = history.latestMoment(
+      becoming: history.breakpoints, before: step, from: violationStep ?? earliestStep)
+    history.seek(breakpointHit?.step ?? violationStep ?? earliestStep)
+    showPassedNote(from: step, to: history.step)
+    if let breakpointHit {
       playback.direction = nil
-      notice = Notice("stopped at a breakpoint: \(stop.condition.text)")
-    } else if violated != nil {
+      notice = Notice("stopped at a breakpoint: \(breakpointHit.condition.text)")
+    } else if violationStep != nil {
       playback.direction = nil
-      tellViolation()
+      reportViolation()
     } else if history.step == 0 {
       playback.direction = nil
       notice = Notice("reached the first step")

@@ -10,7 +10,7 @@ extension Model {
     notice = Notice(text)
   }
 
-  mutating func showRefusal(_ reason: String) { notice = Notice(refusal: reason) }
+  mutating func showError(_ reason: String) { notice = Notice(error: reason) }
 
   /// Shows the report on a replayed session: one line as a notice, more in a window.
   package mutating func show(report lines: [String]) {
@@ -29,22 +29,24 @@ extension Model {
   ///   - text: The reason, in one line.
   ///   - isQuoting: Whether `text` quotes the user, so that key names in it must not be adapted to
   ///     the current key bindings.
-  package mutating func refuse(_ text: String, isQuoting: Bool = false) {
+  package mutating func showFileError(_ text: String, isQuoting: Bool = false) {
     if isPromptOpen {
-      prompt.refusal = text
+      prompt.rejection = text
     } else {
-      notice = Notice(refusal: text, isQuoting: isQuoting)
+      notice = Notice(error: text, isQuoting: isQuoting)
     }
   }
 
   /// Replaces the history and the lesson, and keeps the display preferences.
   package mutating func open(_ history: History, _ lesson: Lesson?) {
     var model: Model = Model(history: history, lesson: lesson)
-    (model.preferences, model.display, model.library) = (preferences, display.lasting, library)
+    (model.preferences, model.display, model.library) = (
+      preferences, display.persistentSettings, library
+    )
     model.library.openFile = nil
     model.pending = WorkQueue(
       runsWorkInSlices: pending.runsWorkInSlices, isStopped: pending.isStopped,
-      pasted: pending.pasted, effort: pending.effort)
+      pasted: pending.pasted, completedSteps: pending.completedSteps)
     self = model
   }
 
@@ -63,11 +65,11 @@ extension Model {
     case .save(let path): return .save(path)
     case .export(let path, let options): return .export(path, options)
     case .load(let path, let line): return .load(path, toLine: line)
-    case .world(let configuration): return .begin(configuration)
-    case .openAgain: return openFile.map { .open($0) } ?? .begin(world.configuration)
+    case .world(let configuration): return .startCluster(configuration)
+    case .openAgain: return openFile.map { .open($0) } ?? .startCluster(world.configuration)
     case .open(let name):
-      let known = library.demos.first { $0.name.lowercased() == name.lowercased() }
-      return .open(known?.path ?? name)
+      let demo = library.demos.first { $0.name.lowercased() == name.lowercased() }
+      return .open(demo?.path ?? name)
     }
   }
 }
@@ -75,55 +77,55 @@ extension Model {
 /// Prepares the model for screenshots that are made without a terminal.
 extension Model {
   /// Shows a tab at the given size, with no window, notice or animation.
-  package mutating func show(_ page: Tab, at size: Size) {
+  package mutating func show(_ newTab: Tab, at size: Size) {
     (overlay, preferences.hasMotion) = (nil, false)
-    _ = perform(.showTab(page))
+    _ = perform(.showTab(newTab))
     notice = nil
     _ = update(.resize(size))
   }
 
   /// Switches to the initial tab, unless the protocol does not support it.
-  package mutating func start(on page: Tab) {
-    if page != self.tab { _ = perform(.showTab(page)) }
+  package mutating func start(on newTab: Tab) {
+    if newTab != self.tab { _ = perform(.showTab(newTab)) }
   }
 
   /// Plays the lesson to the given stop, counted from 1, or to its end if `stop` is nil.
   ///
   /// Returns the error message if playing fails.
   package mutating func playLesson(to stop: Int? = nil) -> String? {
-    while let lesson, !lesson.isOver, lesson.reached.count < stop ?? .max {
+    while let lesson, !lesson.isOver, lesson.reachedStops.count < stop ?? .max {
       _ = update(.key(.character(" ")))
-      if let notice, notice.isRefusal { return notice.text }
+      if let notice, notice.isError { return notice.text }
     }
-    guard let stop, let lesson, lesson.reached.indices.contains(stop - 1),
-      lesson.lastPassed(in: history) != stop - 1
+    guard let stop, let lesson, lesson.reachedStops.indices.contains(stop - 1),
+      lesson.lastPassedStop(in: history) != stop - 1
     else { return nil }
     goTo(step: 0)
     for _ in 0..<stop { _ = update(.key(.character(" "))) }
-    return notice.flatMap { $0.isRefusal ? $0.text : nil }
+    return notice.flatMap { $0.isError ? $0.text : nil }
   }
 
   /// Moves to a step of the current branch.
   package mutating func goTo(step: Int) {
-    let start = start
+    let start = stateSnapshot
     performTimeCommand(.goTo(step: step, branch: nil))
     updatePreviousWorld(start)
   }
 
   /// The accessible title of a screenshot.
-  package var pictureTitle: String {
+  package var screenshotTitle: String {
     "PBFTScope: the \(tab.title) tab, step \(history.step) of branch "
       + "\(history.branches[history.branch].name)"
   }
 
   /// The accessible description of a screenshot, in full sentences.
-  package var pictureDescription: String {
+  package var screenshotDescription: String {
     commentary.whereLines.map { $0.sentenceCased + ($0.hasSuffix(".") ? "" : ".") }.joined(
       separator: " ")
   }
 
   /// The file name of a screenshot without its extension, such as `pbftscope-main-57-ladder`.
-  package var pictureName: String {
+  package var screenshotName: String {
     "pbftscope-\(history.branches[history.branch].name)-\(history.step)-\(tab.typedTitle)"
   }
 }

@@ -16,13 +16,13 @@ extension Model {
     -> Bool
   {
     guard commands.count > 1 else { return performCommand(commands[0], explaining: explanation) }
-    var changed: Model = self
-    for command in commands where !changed.performCommand(command) {
-      notice = changed.notice
+    var updatedModel: Model = self
+    for command in commands where !updatedModel.performCommand(command) {
+      notice = updatedModel.notice
       return false
     }
     let work: PendingWork = PendingWork(commands[0], in: history)
-    self = changed
+    self = updatedModel
     playback.undoLog.record(from: work.startStep, in: history)
     report(commands.summary, explanation, work)
     return true
@@ -31,26 +31,26 @@ extension Model {
   /// Shows a notice that names the commands performed, and says whether they created or reused a
   /// branch.
   mutating func report(_ commands: String, _ explanation: String?, _ work: PendingWork) {
-    var said: String = commands
-    if history.branches.count > work.branches {
-      said += " (on a new branch, keeping the old one; \(otherBranchesHint))"
-    } else if work.isPast, history.stepCount == work.steps {
-      said += " (already on branch \(history.branches[history.branch].name))"
+    var text: String = commands
+    if history.branches.count > work.initialBranchCount {
+      text += " (on a new branch, keeping the old one; \(otherBranchesHint))"
+    } else if work.startedInPast, history.stepCount == work.initialStepCount {
+      text += " (already on branch \(history.branches[history.branch].name))"
     }
-    notice = Notice(said + (explanation.map { ": \($0)" } ?? ""))
+    notice = Notice(text + (explanation.map { ": \($0)" } ?? ""))
     reportBreakpoint()
   }
 
   // MARK: Requests
 
   /// Sends a new request from the least busy client.
-  mutating func request() {
+  mutating func sendNewRequest() {
     let clients = world.clients
     guard let first = clients.first else { return }
     let client =
-      clients.min { one, other in
-        (one.queue.count, one.outstanding == nil ? 0 : 1, one.lastTimestamp.number)
-          < (other.queue.count, other.outstanding == nil ? 0 : 1, other.lastTimestamp.number)
+      clients.min { lhs, rhs in
+        (lhs.queue.count, lhs.outstanding == nil ? 0 : 1, lhs.lastTimestamp.number)
+          < (rhs.queue.count, rhs.outstanding == nil ? 0 : 1, rhs.lastTimestamp.number)
       } ?? first
     performCommands(world.newRequests(of: [client.id]))
   }

@@ -17,13 +17,13 @@ extension Model {
   /// Reports a time command, and keeps the selection of the Timeline tab on its branch.
   mutating func reportTimeCommand(_ command: TimeCommand, _ work: PendingWork) {
     if case .forget = command {
-      classroom.lesson?.renumber(work.names, as: history)
-      tabs[TimelineTab.self].renumber(work.names, as: history)
+      classroom.lesson?.updateBranchIndices(work.initialBranchNames, toMatch: history)
+      tabs[TimelineTab.self].updateBranchIndices(work.initialBranchNames, toMatch: history)
     }
-    if case .note(let text) = command, let note = work.note, !text.isEmpty {
+    if case .note(let text) = command, let note = work.initialNote, !text.isEmpty {
       notice = Notice("replaced the note \"\(note)\"")
-    } else if let told = confirmation(command) {
-      notice = Notice(told)
+    } else if let text = confirmation(command) {
+      notice = Notice(text)
     }
     reportBreakpoint()
   }
@@ -58,7 +58,7 @@ extension Model {
   @discardableResult
   mutating func advance() -> Bool {
     guard history.step < history.end || world.next != nil else {
-      showRefusal(nothingMore)
+      showError(noPendingEventsMessage)
       isRunning = false
       return false
     }
@@ -66,14 +66,14 @@ extension Model {
       try history.advance()
       return true
     } catch {
-      showRefusal(error.description)
+      showError(error.description)
       isRunning = false
       return false
     }
   }
 
   /// The message shown when no events are pending, with a hint on how to continue.
-  var nothingMore: String {
+  var noPendingEventsMessage: String {
     lesson.map { !$0.isOver } == true
       ? "no events are pending; \(hint(.nextStop))"
       : "no events are pending; \(hint(.request))"
@@ -83,7 +83,7 @@ extension Model {
   ///
   /// The user seldom wants to revisit the steps that a loaded scenario or session had already run.
   mutating func goHome() {
-    let (branch, step) = playback.opened
+    let (branch, step) = playback.openedAt
     if history.step > step, history.branches[history.owner(of: step)].id == branch, step > 0 {
       performTimeCommand(.goTo(step: step, branch: nil))
       notice = Notice("the simulation opened at this step; press Home again for step 0")
@@ -93,14 +93,14 @@ extension Model {
   }
 
   mutating func goToStart() {
-    if history.step == 0 { showRefusal("already at the first step") }
+    if history.step == 0 { showError("already at the first step") }
     performTimeCommand(.goTo(step: 0, branch: nil))
   }
 
   mutating func goToEnd() {
     isRunning = false
     guard history.step < history.end else {
-      return showRefusal("this is the last step simulated so far; \(hint(.goOn))")
+      return showError("this is the last step simulated so far; \(hint(.continueStepping))")
     }
     performTimeCommand(.goTo(step: nil, branch: nil))
   }
@@ -108,7 +108,7 @@ extension Model {
   mutating func goToNextBranch() {
     isRunning = false
     guard history.branches.count > 1 else {
-      return showRefusal(
+      return showError(
         "there is only one branch; go back and do something different to create another")
     }
     go(to: (history.branch + 1) % history.branches.count)
@@ -124,19 +124,19 @@ extension Model {
   // MARK: Timeline bar
 
   /// Moves to the next or previous cell of the timeline bar, by at least one step.
-  mutating func moveOnBar(by distance: Int) {
+  mutating func moveOnTimelineBar(by distance: Int) {
     isRunning = false
     let bar = bar
     let cell = bar.cell(of: history.step)
     if distance > 0 {
       guard history.step < history.end else {
-        return showRefusal("this is the last step simulated so far; \(hint(.goOn))")
+        return showError("this is the last step simulated so far; \(hint(.continueStepping))")
       }
       var next = cell + 1
       while bar.steps(of: next) == nil, next < bar.columns - 1 { next += 1 }
       history.seek(max(history.step + 1, bar.steps(of: next)?.lowerBound ?? history.end))
     } else {
-      guard history.step > 0 else { return showRefusal("already at the first step") }
+      guard history.step > 0 else { return showError("already at the first step") }
       var next = cell - 1
       while bar.steps(of: next) == nil, next > 0 { next -= 1 }
       history.seek(min(history.step - 1, bar.steps(of: next)?.lowerBound ?? 0))
@@ -145,10 +145,10 @@ extension Model {
 
   /// Moves to the step under the mouse pointer while the timeline bar is dragged.
   mutating func scrub(to position: Position) {
-    guard display.hasRoom else { return }
+    guard display.meetsMinimumSize else { return }
     let row: TimelineRowDrawing = TimelineRowDrawing(scene: Scene(self))
-    let place = row.timelineRowLayout(ScreenLayout(display.size).timeline).bar
-    let step = row.timelineBar(place).step(at: position.x - place.x)
+    let barRegion = row.timelineRowLayout(ScreenLayout(display.size).timeline).bar
+    let step = row.timelineBar(barRegion).step(at: position.x - barRegion.x)
     if step != history.step { performTimeCommand(.goTo(step: step, branch: nil)) }
   }
 
@@ -166,7 +166,7 @@ extension Model {
   /// for ever.
   private static let skipLimit: (events: Int, time: Duration) = (600, .seconds(10))
 
-  mutating func forward() {
+  mutating func stepForward() {
     isRunning = false
     let animation: StepAnimation = StepAnimation(from: self)
     guard advance() else { return }
@@ -178,18 +178,18 @@ extension Model {
   mutating func skipToNextSignificantStep() {
     isRunning = false
     let animation: StepAnimation = StepAnimation(from: self)
-    playback.skipped = max(advanceOverHousekeeping().count - 1, 0)
+    playback.skippedEventCount = max(advanceOverHousekeeping().count - 1, 0)
     if notice == nil { reportBreakpoint() }
     animate(animation)
   }
 
   mutating func skipToPreviousSignificantStep() {
     let animation: StepAnimation = StepAnimation(from: self)
-    let last: Int = max(history.step - 1, 0)
+    let previousStep: Int = max(history.step - 1, 0)
     let target: Int = history.lastSignificantStep(
-      in: max(last - Self.skipLimit.events, 0)...last, isStop: isMarked)
-    guard performTimeCommand(.back(last - target + 1)) else { return }
-    playback.skipped = last - target
+      in: max(previousStep - Self.skipLimit.events, 0)...previousStep, isStop: mustStopSkipping)
+    guard performTimeCommand(.back(previousStep - target + 1)) else { return }
+    playback.skippedEventCount = previousStep - target
     animate(animation)
   }
 
@@ -199,7 +199,7 @@ extension Model {
     var times: [Instant] = []
     while advance() {
       times.append(world.now)
-      guard history.isAfterHousekeeping, history.stoppedAt == nil, !isMarked(history.step),
+      guard history.isAfterHousekeeping, history.stoppedAt == nil, !mustStopSkipping(history.step),
         times.count <= Self.skipLimit.events, world.now < deadline,
         history.step < history.end || world.next != nil
       else { break }
@@ -209,9 +209,10 @@ extension Model {
 
   /// Returns whether a skip must stop at the step: it has a note, is a lesson stop, or is followed
   /// by a command.
-  private func isMarked(_ step: Int) -> Bool {
+  private func mustStopSkipping(_ step: Int) -> Bool {
     if case .command? = history.recordedAction(after: step) { return true }
     return history.note(at: step) != nil
-      || lesson?.reached.contains { $0.step == step && $0.isOnLine(of: history) } == true
+      || lesson?.reachedStops.contains { $0.step == step && $0.isOnCurrentBranch(of: history) }
+        == true
   }
 }

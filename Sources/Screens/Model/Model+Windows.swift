@@ -24,18 +24,20 @@ extension Model {
   mutating func updateWindow(_ body: (inout any Window, inout ActionContext) -> Void)
     -> UpdateEffect
   {
-    guard var open = window else { return .none }
+    guard var openWindow = window else { return .none }
     return withContext { model, context in
-      body(&open, &context)
-      model.window = open
+      body(&openWindow, &context)
+      model.window = openWindow
     }
   }
 
   /// Opens a window, or closes it if one of its kind is open.
-  mutating func toggle<Kind: Window>(_ opened: Kind) { window = window is Kind ? nil : opened }
+  mutating func toggle<Kind: Window>(_ newWindow: Kind) {
+    window = window is Kind ? nil : newWindow
+  }
 
   /// Opens the command prompt with `text` already typed.
-  mutating func open(_ text: String) {
+  mutating func openPrompt(_ text: String) {
     prompt = Prompt()
     prompt.replace(with: text)
     overlay = .prompt
@@ -44,7 +46,7 @@ extension Model {
   mutating func openActionsMenu() {
     let menu: ActionsMenu = ActionsMenu(self)
     guard !menu.menu(in: world).isEmpty else {
-      return showRefusal(
+      return showError(
         selection.copies.first.map(whyNotInFlight)
           ?? "\(selection.name) is selected, and has no actions")
     }
@@ -57,7 +59,7 @@ extension Model {
     guard upcomingCommand == nil else { return beginSearch(.retract(step: nil)) }
     let faults: [PastFault] = history.faults.reversed()
     guard !faults.isEmpty else {
-      return showRefusal("there is no fault to take back on this branch")
+      return showError("there is no fault to take back on this branch")
     }
     (window, isRunning) = (RetractionWindow(faults: faults), false)
   }
@@ -69,18 +71,18 @@ extension Model {
   mutating func toggleWhy() {
     if window is WhyWindow { return overlay = nil }
     if world.isCrashed(replica),
-      let other = world.machines.first(where: { !world.isCrashed($0) })
+      let runningReplica = world.machines.first(where: { !world.isCrashed($0) })
     {
-      notice = Notice("\(replica) has crashed, so the window shows \(other)")
-      cursor.replica = other
+      notice = Notice("\(replica) has crashed, so the window shows \(runningReplica)")
+      cursor.replica = runningReplica
     }
-    window = WhyWindow(cell: askedCell)
+    window = WhyWindow(cell: initialWhyCell)
   }
 
   /// The phase that the Why window explains first: that of the selected sequence number, if it
   /// applies to the replica.
-  private var askedCell: WhyCell {
-    if let n = cursor.sequence, world.askedNumbers(at: replica).contains(n.number) {
+  private var initialWhyCell: WhyCell {
+    if let n = cursor.sequence, world.queryableSequences(at: replica).contains(n.number) {
       return WhyCell(n, at: replica, in: world)
     }
     return WhyCell(for: replica, in: world)
@@ -89,8 +91,9 @@ extension Model {
   /// Opens the Values window at the sequence number that is being explained or is selected.
   mutating func openValues() {
     let n: SequenceNumber? = (window as? WhyWindow)?.cell.sequence ?? cursor.sequence
-    let all: [WatchExpression] = ValuesWindow.expressions(of: replica, in: world)
-    window = ValuesWindow(choice: all.firstIndex { $0.quantity == n.map { .phase($0) } } ?? 0)
+    let expressions: [WatchExpression] = ValuesWindow.expressions(of: replica, in: world)
+    window = ValuesWindow(
+      choice: expressions.firstIndex { $0.quantity == n.map { .phase($0) } } ?? 0)
   }
 
   /// Opens or closes a comparison of the current branch with the one selected on the Timeline tab,
@@ -98,13 +101,14 @@ extension Model {
   mutating func toggleBranchComparison() {
     if window is BranchComparisonWindow { return overlay = nil }
     guard history.branches.count > 1 else {
-      return showRefusal(
+      return showError(
         "there is only one branch; go back, do something different, then press v to compare")
     }
-    let chosen: Int = (tabs[tab] as? TimelineTab)?.choice ?? history.branch
+    let selectedBranch: Int = (tabs[tab] as? TimelineTab)?.selectedBranch ?? history.branch
     let parent: Int = history.branches[history.branch].parent ?? history.branches.count - 1
     (window, isRunning) = (
-      BranchComparisonWindow(other: chosen == history.branch ? parent : chosen), false
+      BranchComparisonWindow(
+        otherBranch: selectedBranch == history.branch ? parent : selectedBranch), false
     )
   }
 }

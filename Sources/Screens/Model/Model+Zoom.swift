@@ -5,29 +5,29 @@ extension Model {
   /// Toggles between showing only the focused pane and showing all panes.
   mutating func zoom() {
     guard overlay == nil else {
-      return showRefusal("a window is open; press Esc to close it, then z to zoom")
+      return showError("a window is open; press Esc to close it, then z to zoom")
     }
-    guard tab != .start else { return showRefusal("the Start tab cannot be zoomed") }
+    guard tab != .start else { return showError("the Start tab cannot be zoomed") }
     display.isZoomed.toggle()
     guard display.isZoomed else { return }
-    let shown =
+    let zoomedName =
       tab != .cluster
       ? "the \(tab.title) tab"
       : cursor.focus == .messages ? "the messages" : "\(replica)"
-    notice = Notice("zoomed in on \(shown); press z or Esc to go back")
+    notice = Notice("zoomed in on \(zoomedName); press z or Esc to go back")
   }
 
   /// Switches the large display, which shows fewer but bigger items, on or off.
-  mutating func makeBig(_ isWanted: Bool) {
-    guard display.isLarge != isWanted else {
-      return showRefusal(
-        isWanted
+  mutating func setLargeDisplay(_ isLarge: Bool) {
+    guard display.isLarge != isLarge else {
+      return showError(
+        isLarge
           ? "the display is already large; press - for the normal display"
-          : display.hasOnlyLargeRoom
-            ? "the normal display needs a terminal of at least \(Screens.leastSize.columns)x\(Screens.leastSize.rows)"
+          : display.fitsOnlyLargeDisplay
+            ? "the normal display needs a terminal of at least \(Screens.minimumScreenSize.columns)x\(Screens.minimumScreenSize.rows)"
             : "the display is already at normal size; press + for the large display")
     }
-    display.isLarge = isWanted
+    display.isLarge = isLarge
     notice = Notice(display.isLarge ? "large display; press - to go back" : "normal display")
   }
 }

@@ -26,7 +26,7 @@ package struct Model: SharedState, Sendable {
   ) {
     self.history = history
     playback = Playback(
-      opened: (history.branches[history.owner(of: history.step)].id, history.step))
+      openedAt: (history.branches[history.owner(of: history.step)].id, history.step))
     preferences = Preferences(theme: theme, glyphs: glyphs)
     classroom = Classroom(lesson: lesson)
     lookups.previousWorld = history.previousWorld
@@ -45,10 +45,10 @@ package struct Model: SharedState, Sendable {
   package var tickInterval: Duration? {
     if isWorking { return .seconds(0) }
     if isRunning { return motionInterval }
-    if playback.stepAnimation != nil { return Motion.frame }
+    if playback.stepAnimation != nil { return PlaybackAnimation.frameDuration }
     return isLookingUp ? .milliseconds(1) : nil
   }
 
   /// Whether the screen still waits for a scan of the history.
-  package var isLookingUp: Bool { lookups.lookedUp != nil || tabs[tab].isLookingUp }
+  package var isLookingUp: Bool { lookups.scannedStep != nil || tabs[tab].isLookingUp }
 }

@@ -2,18 +2,18 @@
 package struct Notice: Hashable, Sendable {
   package let text: String
   /// Whether the notice explains why an action failed.
-  package let isRefusal: Bool
+  package let isError: Bool
   /// Whether the text quotes the user, so that key names in it must not be adapted to the current
   /// key bindings.
   let isQuoting: Bool
 
   init(_ text: String) {
     self.text = text
-    (isRefusal, isQuoting) = (false, false)
+    (isError, isQuoting) = (false, false)
   }
 
-  init(refusal text: String, isQuoting: Bool = false) {
+  init(error text: String, isQuoting: Bool = false) {
     self.text = text
-    (isRefusal, self.isQuoting) = (true, isQuoting)
+    (isError, self.isQuoting) = (true, isQuoting)
   }
 }

@@ -14,28 +14,28 @@ struct PendingWork: Sendable {
     /// A scenario line that is played on the way to the lesson's next stop.
     case lesson(LessonSegment)
     /// A replay of the steps before a lesson's stop, up to the first of the user's breakpoints.
-    case ownBreakpoint
+    case userBreakpoint
   }
 
-  let order: Origin
+  let origin: Origin
   var resumableOperation: ResumableOperation
   /// Whether the command was typed at the `:` prompt, where any error is then shown.
   var isTyped = false
   /// The history's branch count and step count when the work began, and whether it began before the
   /// end of the branch.
-  let (branches, steps, isPast): (Int, Int, Bool)
+  let (initialBranchCount, initialStepCount, startedInPast): (Int, Int, Bool)
   let startStep: Int
-  let names: [String]
-  let note: String?
+  let initialBranchNames: [String]
+  let initialNote: String?
 
-  init(_ order: Origin, _ resumableOperation: ResumableOperation, in history: History) {
-    self.order = order
+  init(_ origin: Origin, _ resumableOperation: ResumableOperation, in history: History) {
+    self.origin = origin
     self.resumableOperation = resumableOperation
-    (branches, steps) = (history.branches.count, history.stepCount)
+    (initialBranchCount, initialStepCount) = (history.branches.count, history.stepCount)
     startStep = history.step
-    isPast = history.step < history.end
-    names = history.branches.map(\.name)
-    note = history.note(at: history.step)
+    startedInPast = history.step < history.end
+    initialBranchNames = history.branches.map(\.name)
+    initialNote = history.note(at: history.step)
   }
 
   init(_ command: Command, explaining explanation: String? = nil, in history: History) {
@@ -54,9 +54,9 @@ struct PendingWork: Sendable {
 /// depend on how the work was sliced.
 extension Model {
   /// The number of steps in the first slice, which is enough to finish almost any key action.
-  private static let stepsAtFirst = 1_000
+  private static let stepsInFirstSlice = 1_000
   /// The number of steps between two clock readings; with signatures they take a few milliseconds.
-  private static let stepsAtOnce = 16
+  private static let stepsPerSlice = 16
 
   /// Whether a long operation is in progress; ``proceed(until:clock:)`` continues it.
   package var isWorking: Bool {
@@ -75,9 +75,9 @@ extension Model {
   @discardableResult
   mutating func beginWork() -> Bool {
     isRunning = false
-    if pending.pasted == nil { pending.effort = 0 }
+    if pending.pasted == nil { pending.completedSteps = 0 }
     repeat {
-      if !carryOn(for: Self.stepsAtFirst) { return false }
+      if !continueWork(for: Self.stepsInFirstSlice) { return false }
       if pending.runsWorkInSlices { return true }
       if pending.work != nil, pending.isStopped() { stopWorking() }
     } while pending.work != nil
@@ -95,26 +95,26 @@ extension Model {
   mutating func finish(_ work: PendingWork) -> Bool {
     isRunning = false
     pending.work = work
-    return carryOn(for: .max)
+    return continueWork(for: .max)
   }
 
   /// Continues for `steps` steps; returns false if the work has ended with an error.
-  private mutating func carryOn(for steps: Int) -> Bool {
-    var left = steps
-    while var work = pending.work, left > 0 {
+  private mutating func continueWork(for steps: Int) -> Bool {
+    var remainingSteps = steps
+    while var work = pending.work, remainingSteps > 0 {
       // Drop the stored work first, so that updating the local value does not trigger
       // copy-on-write.
       pending.work = nil
-      let before = left
+      let remainingBefore = remainingSteps
       do throws(CommandError) {
-        let isDone = try work.resumableOperation.proceed(in: &history, for: &left)
-        pending.effort += before - left
+        let isDone = try work.resumableOperation.proceed(in: &history, for: &remainingSteps)
+        pending.completedSteps += remainingBefore - remainingSteps
         guard isDone else {
           pending.work = work
           return true
         }
       } catch {
-        guard takesRefusal(error, of: work) else { return false }
+        guard handleError(error, of: work) else { return false }
         continue
       }
       conclude(work)
@@ -124,21 +124,21 @@ extension Model {
 
   /// Handles finished work: records it for undo, and reports it or continues the lesson.
   private mutating func conclude(_ work: PendingWork) {
-    switch work.order {
+    switch work.origin {
     case .command, .time(.forward), .time(.next):
       playback.undoLog.record(from: work.startStep, in: history)
     default: break
     }
-    switch work.order {
+    switch work.origin {
     case .command(let command, let explanation): report(command.text, explanation, work)
     case .time(let command): reportTimeCommand(command, work)
     case .breakpoint: reportBreakpoint()
-    case .lesson(let way):
-      if history.branches.count < work.branches {
-        classroom.lesson?.renumber(work.names, as: history)
+    case .lesson(let segment):
+      if history.branches.count < work.initialBranchCount {
+        classroom.lesson?.updateBranchIndices(work.initialBranchNames, toMatch: history)
       }
-      playOn(way)
-    case .ownBreakpoint:
+      continueSegment(segment)
+    case .userBreakpoint:
       reportBreakpoint()
       reportLessonBranch()
     }
@@ -146,16 +146,16 @@ extension Model {
   }
 
   /// Reports an error from the work; returns true if the work continues anyway, as a lesson does.
-  private mutating func takesRefusal(_ refusal: CommandError, of work: PendingWork) -> Bool {
-    if case .lesson(var way) = work.order {
-      note(refusal.description + whyMissed(way), on: &way)
-      playOn(way)
+  private mutating func handleError(_ error: CommandError, of work: PendingWork) -> Bool {
+    if case .lesson(var segment) = work.origin {
+      recordProblem(error.description + missedConditionExplanation(segment), on: &segment)
+      continueSegment(segment)
       return true
     }
-    showRefusal(refusal.description)
+    showError(error.description)
     if work.isTyped {
       overlay = .prompt
-      prompt.refusal = refusal.description
+      prompt.rejection = error.description
     }
     return false
   }
@@ -168,30 +168,30 @@ extension Model {
   /// effect before calling again.
   package mutating func proceed(until limit: Duration, clock: () -> Duration) -> UpdateEffect {
     guard isWorking else { return .none }
-    var start = start
+    var start = stateSnapshot
     if pending.search != nil {
       repeat { continueSearch(at: clock()) } while pending.search != nil && clock() < limit
       showSearchProgress()
       refreshDerivedState(start)
       return .none
     }
-    var response = UpdateEffect.none
+    var effect = UpdateEffect.none
     repeat {
-      response = pending.work == nil ? enterPasted() : .none
-      if response == .none { _ = carryOn(for: Self.stepsAtOnce) }
-    } while isWorking && pending.search == nil && response == .none && clock() < limit
-    if isWorking, response == .none {
+      effect = pending.work == nil ? enterPasted() : .none
+      if effect == .none { _ = continueWork(for: Self.stepsPerSlice) }
+    } while isWorking && pending.search == nil && effect == .none && clock() < limit
+    if isWorking, effect == .none {
       // The screen highlights what the last step changed, so capture the state just before that
       // step.
-      start = self.start
-      _ = carryOn(for: 1)
+      start = self.stateSnapshot
+      _ = continueWork(for: 1)
     }
-    pending.progress = isWorking && response == .none ? Notice(progressText(after: clock())) : nil
+    pending.progress = isWorking && effect == .none ? Notice(progressText(after: clock())) : nil
     // Close the prompt only while a command runs, so that a pasted line's error stays visible until
     // the next line is due.
     if pending.progress != nil, pending.work != nil { overlay = nil }
     refreshDerivedState(start)
-    return response
+    return effect
   }
 
   /// Handles input during long work: Esc and Ctrl-C interrupt it, and most other input is
@@ -215,29 +215,30 @@ extension Model {
       pending.work = nil
       notice = Notice(stop(work))
     }
-    forgetPasted()
+    cancelPastedLines()
   }
 
   /// Interrupts the work, and returns a message that says where it stopped.
   private mutating func stop(_ work: PendingWork) -> String {
-    switch work.order {
-    case .lesson(let way):
-      leave(way)
-      return "interrupted before the lesson's next stop; \(hint(.setOutAgain))"
-    case .ownBreakpoint: return "stopped at \(here); \(hint(.stop))"
+    switch work.origin {
+    case .lesson(let segment):
+      cancelSegment(segment)
+      return "interrupted before the lesson's next stop; \(hint(.retry))"
+    case .userBreakpoint: return "stopped at \(stepAndTimeText); \(hint(.continueToStop))"
     case .breakpoint, .command, .time:
       switch work.resumableOperation.goal {
-      case .past: return "stopped searching backwards; now at \(here)"
-      case .future: return "stopped searching forwards; now at \(here)"
+      case .past: return "stopped searching backwards; now at \(stepAndTimeText)"
+      case .future: return "stopped searching forwards; now at \(stepAndTimeText)"
       default: break
       }
-      return "stopped at \(here)" + (work.isTyped ? "; type `\(rest(of: work))` to continue" : "")
+      return "stopped at \(stepAndTimeText)"
+        + (work.isTyped ? "; type `\(resumeCommand(for: work))` to continue" : "")
     }
   }
 
   /// Returns the command that would finish the interrupted work.
-  private func rest(of work: PendingWork) -> String {
-    switch (work.order, work.resumableOperation.goal) {
+  private func resumeCommand(for work: PendingWork) -> String {
+    switch (work.origin, work.resumableOperation.goal) {
     case (.command(.run, _), .time(let end)):
       return Command.run(Duration(microseconds: end.microseconds - world.now.microseconds)).text
     case (.time(.forward), .step(let last)): return TimeCommand.forward(last - history.step).text
@@ -248,7 +249,7 @@ extension Model {
   }
 
   /// The current step and simulated time, such as `step 4,312, 12.30 s`.
-  private var here: String { "step \(history.step.grouped), \(world.now.rounded) s" }
+  private var stepAndTimeText: String { "step \(history.step.grouped), \(world.now.rounded) s" }
 
   // MARK: Progress
 
@@ -256,16 +257,17 @@ extension Model {
   ///
   /// `running: step 120,344, 31.20 of 99,999 s, 21,000 steps/s; Esc stops`
   private func progressText(after time: Duration) -> String {
-    var told = pending.pasted.map { "line \($0.done) of \($0.count): " } ?? ""
+    var text = pending.pasted.map { "line \($0.enteredCount) of \($0.count): " } ?? ""
     switch pending.work?.resumableOperation.goal {
-    case .past(let step): told += "searching backwards: step \(step.grouped)"
-    case .future(let step): told += "searching forwards: step \(step.grouped)"
+    case .past(let step): text += "searching backwards: step \(step.grouped)"
+    case .future(let step): text += "searching forwards: step \(step.grouped)"
     case .time(let end):
-      told += "running: \(here.dropLast(2)) of \((end.microseconds / 1_000_000).grouped) s"
-    case .step(let last): told += "running: \(here), up to step \(last.grouped)"
-    case nil: told += "running: \(here)"
+      text +=
+        "running: \(stepAndTimeText.dropLast(2)) of \((end.microseconds / 1_000_000).grouped) s"
+    case .step(let last): text += "running: \(stepAndTimeText), up to step \(last.grouped)"
+    case nil: text += "running: \(stepAndTimeText)"
     }
-    let rate = pending.effort * 1_000 / max(time.microseconds / 1_000, 1)
-    return told + ", \(rate.grouped) steps/s; Esc stops"
+    let rate = pending.completedSteps * 1_000 / max(time.microseconds / 1_000, 1)
+    return text + ", \(rate.grouped) steps/s; Esc stops"
   }
 }

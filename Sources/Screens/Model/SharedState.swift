@@ -36,7 +36,8 @@ extension SharedState {
     // The program itself sends the first request of a new cluster.
     if history.step == 0, case .request = command { return nil }
     let isScripted: Bool =
-      lesson?.reached.contains { $0.step > history.step && $0.isOnLine(of: history) } == true
+      lesson?.reachedStops.contains { $0.step > history.step && $0.isOnCurrentBranch(of: history) }
+      == true
     return isScripted ? nil : command
   }
 
@@ -56,22 +57,23 @@ extension SharedState {
   /// The question on the screen, if there is one.
   package var activeQuestion: ActiveQuestion? {
     if let quizSession = classroom.quizSession { return quizSession.activeQuestion }
-    guard let lesson, let stop = lesson.lastPassed(in: history) else { return nil }
+    guard let lesson, let stop = lesson.lastPassedStop(in: history) else { return nil }
     return lesson.activeQuestion(at: stop)
   }
 
   /// The items that the lesson highlights at the current stop.
-  var pointers: [HighlightTarget] {
-    guard let lesson, let stop = lesson.lastPassed(in: history), let line = lesson.line(of: stop)
+  var highlightTargets: [HighlightTarget] {
+    guard let lesson, let stop = lesson.lastPassedStop(in: history),
+      let line = lesson.line(of: stop)
     else { return [] }
-    return lesson.scenario.display(at: line).pointers
+    return lesson.scenario.display(at: line).highlights
   }
 
   var plainFormatter: EventFormatter { EventFormatter(world) }
 
   /// The IDs of the in-flight messages that the lesson highlights.
-  var pointedMessages: [Int] {
-    pointers.compactMap { pointer in
+  var highlightedMessageIDs: [Int] {
+    highlightTargets.compactMap { pointer in
       if case .message(let reference) = pointer { try? world.envelope(reference).id } else { nil }
     }
   }

@@ -2,9 +2,9 @@ internal import Simulation
 
 extension World {
   /// Returns whether the simulated protocol supports the action.
-  func knows(_ action: Action) -> Bool {
+  func isAvailable(_ action: Action) -> Bool {
     switch action {
-    case .showTab(let page): knows(page)
+    case .showTab(let tab): isAvailable(tab)
     case .tour: supports(.generatedLessons)
     case .watchExpressions, .compare, .why, .state, .zoom, .bigger: supports(.inspection)
     case .faults, .equivocate, .silence: supports(.faultInjection)
@@ -13,8 +13,8 @@ extension World {
   }
 
   /// Returns whether the simulated protocol supports the plain-mode query.
-  func knows(_ word: TabQuery) -> Bool { supports(.inspection) || !word.requiresPBFT }
+  func isAvailable(_ query: TabQuery) -> Bool { supports(.inspection) || !query.requiresPBFT }
 
   /// Returns whether the simulated protocol supports the tab.
-  func knows(_ page: Tab) -> Bool { supports(.inspection) || !page.definition.requiresPBFT }
+  func isAvailable(_ tab: Tab) -> Bool { supports(.inspection) || !tab.definition.requiresPBFT }
 }

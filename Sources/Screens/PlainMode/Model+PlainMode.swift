@@ -15,49 +15,51 @@ extension Model {
   /// characters.
   ///
   /// Any file operation that the caller must still carry out is returned as the effect.
-  package mutating func handleLine(_ line: String, tell: (String) -> Void) -> UpdateEffect {
-    func say(_ text: String) { tell(text.visible) }
+  package mutating func handleLine(_ line: String, output: (String) -> Void) -> UpdateEffect {
+    func printLine(_ text: String) { output(text.escapingControls) }
     (overlay, notice, display.isPlainMode) = (nil, nil, true)
-    guard line.utf8.count <= Self.longestLine else {
-      tell("the line has \(line.utf8.count) bytes, but the limit is \(Self.longestLine)")
+    guard line.utf8.count <= Self.maxLineLength else {
+      output("the line has \(line.utf8.count) bytes, but the limit is \(Self.maxLineLength)")
       return .none
     }
     // An empty line advances the lesson, but a comment or a Markdown code fence does nothing.
     guard !TextLines.isBlank(line) || line.allSatisfy(\.isWhitespace) else { return .none }
-    var line = Typography.tidied(line).replacing("\t", with: " ").visible.trimmed
+    var line = Typography.tidied(line).replacing("\t", with: " ").escapingControls.trimmed
     if isBareAnswer(line) { line = "answer \(line)" }
     let start: Moment = moment(history.step)
-    let response: UpdateEffect = respond(to: line, say)
+    let effect: UpdateEffect = respond(to: line, printLine)
     overlay = nil
-    printNotice(tell)
+    printNotice(output)
     if moment(history.step) != start, upcomingCommand != nil {
-      plain.commentary.upcomingCommandOffer.forEach(say)
+      plainModel.commentary.upcomingCommandOffer.forEach(printLine)
     }
-    return response
+    return effect
   }
 
   /// Executes a line as a plain-mode command or query, or otherwise as a prompt command.
-  mutating func respond(to line: String, _ say: (String) -> Void) -> UpdateEffect {
+  mutating func respond(to line: String, _ printLine: (String) -> Void) -> UpdateEffect {
     let words: [String] = line.split(separator: " ").map { $0.lowercased() }
-    let rest: [String] = line.split(separator: " ").dropFirst().map(String.init)
+    let arguments: [String] = line.split(separator: " ").dropFirst().map(String.init)
     // If the argument is not a tab name, as in `tab 2` or `tab next`, let the prompt interpret the
     // line.
-    if PlainModeCommand(words) == .page, let name = rest.first, Tab(word: name) == nil,
+    if PlainModeCommand(words) == .tab, let name = arguments.first, Tab(word: name) == nil,
       let commands = interpretation(of: line)
     {
-      return executeAndPrint(interpreted: commands, say)
+      return executeAndPrint(interpreted: commands, printLine)
     }
-    guard let word = TabQuery(words) else {
-      return PlainModeCommand(words).map { perform($0, rest, say) } ?? executeAndPrint(line, say)
+    guard let query = TabQuery(words) else {
+      return PlainModeCommand(words).map { perform($0, arguments, printLine) }
+        ?? executeAndPrint(line, printLine)
     }
-    if !world.knows(word) {
-      say(world.refusalForGuests)
-    } else if let lines = word.answer(&self, rest) {
-      lines.forEach(say)
-    } else if !rest.isEmpty, let commands = interpretation(of: line) {
-      return executeAndPrint(interpreted: commands, say)
+    if !world.isAvailable(query) {
+      printLine(world.pbftOnlyMessage)
+    } else if let lines = query.answer(&self, arguments) {
+      lines.forEach(printLine)
+    } else if !arguments.isEmpty, let commands = interpretation(of: line) {
+      return executeAndPrint(interpreted: commands, printLine)
     } else {
-      say("expected \(word.pattern)" + (word.pattern.contains("R1") ? "; \(validNames)" : ""))
+      printLine(
+        "expected \(query.pattern)" + (query.pattern.contains("R1") ? "; \(validNames)" : ""))
     }
     return .none
   }
@@ -80,27 +82,28 @@ extension Model {
   }
 
   /// The maximum length of an input line in UTF-8 bytes, about twice the longest file path.
-  static let longestLine = 10_000
+  static let maxLineLength = 10_000
 
   /// Prints the pending notice, if there is one.
-  package mutating func printNotice(_ tell: (String) -> Void) {
-    if let notice { tell(notice.text.visible) }
+  package mutating func printNotice(_ output: (String) -> Void) {
+    if let notice { output(notice.text.escapingControls) }
     notice = nil
     guard let report = window as? TextWindow, report.isReport else { return }
-    for line in report.lines { tell(line.visible) }
+    for line in report.lines { output(line.escapingControls) }
     overlay = nil
   }
 
   /// Prints the introductory lines that precede the first input.
-  package func printGreeting(_ tell: (String) -> Void) {
-    if let title = lesson?.scenario.title { tell(title.visible) }
+  package func printGreeting(_ output: (String) -> Void) {
+    if let title = lesson?.scenario.title { output(title.escapingControls) }
     if let lesson {
-      tell("this lesson has \(pluralised(lesson.total, "stop")); press Enter for the next stop")
+      output(
+        "this lesson has \(pluralised(lesson.stopCount, "stop")); press Enter for the next stop")
     } else {
-      tell("press Enter to run the next event")
+      output("press Enter to run the next event")
     }
-    tell("type `help` to list the commands or `quit` to quit")
-    for line in plain.commentary.whereLines { tell(line) }
+    output("type `help` to list the commands or `quit` to quit")
+    for line in plainModel.commentary.whereLines { output(line) }
   }
 
   /// The input prompt shown on a terminal, such as `step 12 main> `.
@@ -110,7 +113,7 @@ extension Model {
 
   /// A copy of the model in plain mode with ASCII glyphs, so that a screen reader can speak all of
   /// its output.
-  var plain: Model {
+  var plainModel: Model {
     var model = self
     (model.preferences.glyphs, model.display.isPlainMode) = (.ascii, true)
     return model
@@ -122,10 +125,11 @@ extension Model {
   /// taken from the history.
   func answer(_ query: Query) -> [String] {
     let lines = plainFormatter.answer(query, in: world)
-    guard !world.supports(.certificates), case .cell(let replica, let milestone, let n) = query,
+    guard !world.supports(.certificates),
+      case .milestone(let replica, let milestone, let n) = query,
       replica.index < world.machines.count, world.hasReached(milestone, n, at: replica)
     else { return lines }
-    var model = plain
+    var model = plainModel
     model.cursor.replica = replica
     let reasons = WhyDrawing(scene: Scene(model)).computeAnswer(WhyCell(n, milestone)).lines
     return reasons == lines ? lines : lines + reasons.map { "  " + $0 }
@@ -135,44 +139,45 @@ extension Model {
 
   /// Runs `body`, then prints the steps that it moved through, or the new position after a move
   /// backwards.
-  mutating func follow(
-    _ say: (String) -> Void, _ body: (inout Model) -> UpdateEffect
+  mutating func printingSteps(
+    _ printLine: (String) -> Void, _ body: (inout Model) -> UpdateEffect
   ) -> UpdateEffect {
-    let (start, count) = (moment(history.step), history.branches.count)
-    let response = body(&self)
-    guard history.branches.count >= count else {
-      say(place)
-      return response
+    let (start, branchCount) = (moment(history.step), history.branches.count)
+    let effect = body(&self)
+    guard history.branches.count >= branchCount else {
+      printLine(positionText)
+      return effect
     }
-    let common = lastCommon(with: start)
-    if common < start.step, common < history.step {
-      say("going back to step \(common) and continuing from there:")
+    let commonStep = lastCommonStep(with: start)
+    if commonStep < start.step, commonStep < history.step {
+      printLine("going back to step \(commonStep) and continuing from there:")
     }
-    if history.step > common {
-      tellSteps((common + 1)...history.step, say)
-    } else if common < start.step {
-      say(place)
+    if history.step > commonStep {
+      printSteps((commonStep + 1)...history.step, printLine)
+    } else if commonStep < start.step {
+      printLine(positionText)
     }
-    return response
+    return effect
   }
 
   /// Prints the events of the given steps, unless the user interrupts.
-  private func tellSteps(_ steps: ClosedRange<Int>, _ say: (String) -> Void) {
+  private func printSteps(_ steps: ClosedRange<Int>, _ printLine: (String) -> Void) {
     let formatter: EventFormatter = plainFormatter
     var next = steps.lowerBound
     while next <= steps.upperBound {
       if pending.isStopped() {
-        say("steps \(next) to \(steps.upperBound) were not printed")
+        printLine("steps \(next) to \(steps.upperBound) were not printed")
         return
       }
       // End each batch at the history's next snapshot, so that no step is replayed twice.
-      let last = min(steps.upperBound, (next / History.stride + 1) * History.stride)
-      history.visit(next...last) { those in
+      let last = min(
+        steps.upperBound, (next / History.snapshotInterval + 1) * History.snapshotInterval)
+      history.visit(next...last) { events in
         if !preferences.printsBriefly {
-          for traceEvent in those { say(formatter.plain(traceEvent)) }
-        } else if let first = those.first {
-          say(
-            "step \(first.step), \(first.time.rounded) s: \(Narrator(world).sentences(those)[0])"
+          for traceEvent in events { printLine(formatter.plain(traceEvent)) }
+        } else if let first = events.first {
+          printLine(
+            "step \(first.step), \(first.time.rounded) s: \(Narrator(world).sentences(events)[0])"
           )
         }
       }
@@ -181,26 +186,27 @@ extension Model {
   }
 
   /// Executes a navigation command and prints only the new position.
-  mutating func jump(_ line: String, _ say: (String) -> Void) -> UpdateEffect {
-    let response = enter(line, say)
-    if notice?.isRefusal != true { say(place) }
-    return response
+  mutating func jump(_ line: String, _ printLine: (String) -> Void) -> UpdateEffect {
+    let effect = submitToPrompt(line, printLine)
+    if notice?.isError != true { printLine(positionText) }
+    return effect
   }
 
   /// Returns the last step that the paths to the current moment and to `earlier` have in common.
-  private func lastCommon(with earlier: Moment) -> Int {
+  private func lastCommonStep(with earlier: Moment) -> Int {
     var step = min(earlier.step, history.step)
     while step > 0 {
-      let there = history.owner(of: Moment(branch: earlier.branch, step: step))
-      if there == history.owner(of: step) { break }
+      let earlierBranch = history.owner(of: Moment(branch: earlier.branch, step: step))
+      if earlierBranch == history.owner(of: step) { break }
       // The branches differ at this step, so skip back to the later of their two fork points.
-      step = max(history.branches[there].fork, history.branches[history.owner(of: step)].fork)
+      step = max(
+        history.branches[earlierBranch].fork, history.branches[history.owner(of: step)].fork)
     }
     return step
   }
 
   /// The current step, branch and simulated time, as one line.
-  private var place: String {
+  private var positionText: String {
     "step \(history.step) of \(history.end) on branch \(history.branches[history.branch].name), "
       + "\(world.now.rounded) s"
   }

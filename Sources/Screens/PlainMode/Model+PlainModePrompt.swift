@@ -6,23 +6,23 @@ internal import Simulation
 /// Executes `:` prompt commands in plain mode.
 extension Model {
   /// Carries out a command, answers a condition, or says what to type instead.
-  mutating func executeAndPrint(_ line: String, _ say: (String) -> Void) -> UpdateEffect {
+  mutating func executeAndPrint(_ line: String, _ printLine: (String) -> Void) -> UpdateEffect {
     let vocabulary: Vocabulary = Vocabulary(world.configuration)
     let rejection: LanguageError
     do throws(LanguageError) {
-      return executeAndPrint(try PromptCommand(parsing: line, in: vocabulary), say)
+      return executeAndPrint(try PromptCommand(parsing: line, in: vocabulary), printLine)
     } catch { rejection = error }
     if let condition = try? Condition(parsing: line, in: vocabulary) {
-      answer(condition, say)
+      answer(condition, printLine)
       return .none
     }
     do throws(LanguageError) {
       return executeAndPrint(
         interpreted: try PromptCommand.interpreting(
           line, rejectedWith: rejection, in: promptContext),
-        say)
+        printLine)
     } catch {
-      tell(error, in: line, say)
+      printError(error, in: line, printLine)
       return .none
     }
   }
@@ -35,110 +35,114 @@ extension Model {
   }
 
   /// Prints the canonical form of commands, and carries them out.
-  mutating func executeAndPrint(interpreted commands: [PromptCommand], _ say: (String) -> Void)
+  mutating func executeAndPrint(
+    interpreted commands: [PromptCommand], _ printLine: (String) -> Void
+  )
     -> UpdateEffect
   {
-    say("read as: \(Self.canonicalText(of: commands))")
-    guard commands.count > 1 else { return executeAndPrint(commands[0], say) }
-    let response: UpdateEffect = follow(say) { $0.performAndSettle(commands) }
-    if let refusal = prompt.refusal { showRefusal(refusal) }
+    printLine("read as: \(Self.canonicalText(of: commands))")
+    guard commands.count > 1 else { return executeAndPrint(commands[0], printLine) }
+    let effect: UpdateEffect = printingSteps(printLine) { $0.performAndRefresh(commands) }
+    if let rejection = prompt.rejection { showError(rejection) }
     prompt.replace(with: "")
-    return response
+    return effect
   }
 
-  private mutating func performAndSettle(_ commands: [PromptCommand]) -> UpdateEffect {
-    let start: (moment: Moment, world: World) = start
+  private mutating func performAndRefresh(_ commands: [PromptCommand]) -> UpdateEffect {
+    let start: (moment: Moment, world: World) = stateSnapshot
     defer { refreshDerivedState(start) }
     return execute(commands)
   }
 
-  private mutating func executeAndPrint(_ command: PromptCommand, _ say: (String) -> Void)
+  private mutating func executeAndPrint(_ command: PromptCommand, _ printLine: (String) -> Void)
     -> UpdateEffect
   {
     let line: String = command.text
     switch command {
     case .query(let query):
-      answer(query).forEach(say)
+      answer(query).forEach(printLine)
       return .none
-    case .file, .search: return enter(line, say)
-    case .screen(let command): return executeAndPrint(command, say)
-    case .classroom(.goOn, _) where lesson == nil:
-      return executeAndPrint(ScreenCommand.word(.play), say)
+    case .file, .search: return submitToPrompt(line, printLine)
+    case .screen(let command): return executeAndPrint(command, printLine)
+    case .classroom(.continueLesson, _) where lesson == nil:
+      return executeAndPrint(ScreenCommand.word(.play), printLine)
     case .classroom:
-      let passed: Int? = lesson?.lastPassed(in: history)
-      let response: UpdateEffect = follow(say) { $0.enter(line, say) }
-      if response == .none, notice == nil || lesson?.lastPassed(in: history) != passed {
-        printQuestion(say)
+      let stopBefore: Int? = lesson?.lastPassedStop(in: history)
+      let effect: UpdateEffect = printingSteps(printLine) { $0.submitToPrompt(line, printLine) }
+      if effect == .none, notice == nil || lesson?.lastPassedStop(in: history) != stopBefore {
+        printQuestion(printLine)
       }
-      return response
-    case .statement(.time(.goTo)): return jump(line, say)
+      return effect
+    case .statement(.time(.goTo)): return jump(line, printLine)
     case .statement(.lesson(.show(let tabSelection))):
-      let response: UpdateEffect = enter(line, say)
-      guard notice?.isRefusal != true, let page = Tab(tabSelection) else { return response }
-      return perform(.page, [page.word], say)
+      let effect: UpdateEffect = submitToPrompt(line, printLine)
+      guard notice?.isError != true, let shownTab = Tab(tabSelection) else { return effect }
+      return perform(.tab, [shownTab.word], printLine)
     case .statement:
-      let outlook: String = LessonDrawing(scene: Scene(plain)).outlookOfStop
-      let response: UpdateEffect = follow(say) { $0.enter(line, say) }
+      let oldStatus: String = LessonDrawing(scene: Scene(plainModel)).assignmentStatusText
+      let effect: UpdateEffect = printingSteps(printLine) { $0.submitToPrompt(line, printLine) }
       // Drop a notice that only echoes the command; the printed events already confirm it.
       if notice?.text == line { notice = nil }
-      let next: String = LessonDrawing(scene: Scene(plain)).outlookOfStop
-      if notice == nil, next != outlook, !next.isEmpty { say("# \(next)") }
-      return response
+      let newStatus: String = LessonDrawing(scene: Scene(plainModel)).assignmentStatusText
+      if notice == nil, newStatus != oldStatus, !newStatus.isEmpty { printLine("# \(newStatus)") }
+      return effect
     }
   }
 
-  private mutating func executeAndPrint(_ command: ScreenCommand, _ say: (String) -> Void)
+  private mutating func executeAndPrint(_ command: ScreenCommand, _ printLine: (String) -> Void)
     -> UpdateEffect
   {
     switch command {
     // Plain mode has its own versions of these commands.
     case .help, .state, .log, .word(.whereAmI), .word(.faults), .word(.invariants):
-      return respond(to: command.text, say)
+      return respond(to: command.text, printLine)
     case .word(.play):
-      say("plain mode does not run by itself; running `run 1s`")
-      return executeAndPrint("run 1s", say)
+      printLine("plain mode does not run by itself; running `run 1s`")
+      return executeAndPrint("run 1s", printLine)
     case .word(.demos), .word(.exercises):
       let kind: DemoFile.Kind = command == .word(.demos) ? .lesson : .exercise
       for demo in library.demos where demo.kind == kind {
-        say("open \(demo.name)  # \(demo.title)")
+        printLine("open \(demo.name)  # \(demo.title)")
       }
       return .none
-    case .word(.replay): return jump("goto 0", say)
+    case .word(.replay): return jump("goto 0", printLine)
     case .word(.faster), .word(.slower), .word(.zoom), .word(.redraw), .word(.legend), .word(.tour):
-      say("`\(command.text)` works only in the full-screen display; try `help`")
+      printLine("`\(command.text)` works only in the full-screen display; try `help`")
       return .none
     case .theme, .pace, .turn, .word(.pause), .word(.picture), .word(.quit), .word(.saveAndQuit):
-      return enter(command.text, say)
+      return submitToPrompt(command.text, printLine)
     }
   }
 
   /// Types the line into the prompt, presses Enter, and reports any error.
-  mutating func enter(_ line: String, _ say: (String) -> Void) -> UpdateEffect {
+  mutating func submitToPrompt(_ line: String, _ printLine: (String) -> Void) -> UpdateEffect {
     overlay = .prompt
     prompt.replace(with: line)
-    let response: UpdateEffect = update(.key(.enter))
-    if let error = prompt.error { tell(error, in: line, say) }
-    if let refusal = prompt.refusal { showRefusal(refusal) }
+    let effect: UpdateEffect = update(.key(.enter))
+    if let error = prompt.error { printError(error, in: line, printLine) }
+    if let rejection = prompt.rejection { showError(rejection) }
     prompt.replace(with: "")
-    return response
+    return effect
   }
 
-  private func answer(_ condition: Condition, _ say: (String) -> Void) {
+  private func answer(_ condition: Condition, _ printLine: (String) -> Void) {
     do throws(CommandError) {
-      try world.resolve(condition)
-      say("\(world.holds(condition) ? "yes" : "no"): \(condition.text)")
+      try world.validate(condition)
+      printLine("\(world.holds(condition) ? "yes" : "no"): \(condition.text)")
     } catch {
-      say(error.description)
+      printLine(error.description)
     }
   }
 
-  private func tell(_ error: LanguageError, in line: String, _ say: (String) -> Void) {
+  private func printError(_ error: LanguageError, in line: String, _ printLine: (String) -> Void) {
     // Print at most 60 columns of the line on each side of the error.
     let before: String = String(line.unicodeScalars.prefix(error.column - 1)).suffix(columns: 60)
     let after: String = String(line.unicodeScalars.dropFirst(error.column - 1)).prefix(columns: 60)
-    say(before + after)
-    say(String(repeating: " ", count: before.columns) + "^")
-    say("column \(error.column): \(error.message)")
-    if error.column == 1, error.suggestions.isEmpty { say("type `help` to list the commands") }
+    printLine(before + after)
+    printLine(String(repeating: " ", count: before.columns) + "^")
+    printLine("column \(error.column): \(error.message)")
+    if error.column == 1, error.suggestions.isEmpty {
+      printLine("type `help` to list the commands")
+    }
   }
 }

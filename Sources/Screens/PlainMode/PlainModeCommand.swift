@@ -18,7 +18,7 @@ enum PlainModeCommand: String, CaseIterable {
   case start
   case end
   case whereAmI = "where"
-  case page = "tab"
+  case tab = "tab"
   case picture
   case open
   case brief
@@ -29,7 +29,7 @@ enum PlainModeCommand: String, CaseIterable {
   /// The usage pattern shown in help.
   var pattern: String {
     switch self {
-    case .page: "tab ladder [100x28]"
+    case .tab: "tab ladder [100x28]"
     case .open: "open FILE"
     case .help: "help [crash]"
     default: rawValue
@@ -52,7 +52,7 @@ enum PlainModeCommand: String, CaseIterable {
     case .start: "go to step 0"
     case .end: "go to the last step simulated so far"
     case .whereAmI: "show the current step, branch, view, primary, faults, safety and next event"
-    case .page: "print a tab of the full-screen display as text (`page` also works)"
+    case .tab: "print a tab of the full-screen display as text (`page` also works)"
     case .picture: "save a screenshot of the full-screen display as SVG and as text"
     case .open: "open a scenario or a saved session"
     case .brief: "print one sentence per step (the default)"
@@ -69,8 +69,8 @@ enum PlainModeCommand: String, CaseIterable {
       self = .next
       return
     }
-    guard let word = Self.named[first] ?? Self(rawValue: first) else { return nil }
-    switch word {
+    guard let command = Self.aliases[first] ?? Self(rawValue: first) else { return nil }
+    switch command {
     // With arguments, as in `next view`, these words are scenario-language commands.
     case .next, .previous, .forward, .backward, .phase, .event, .start, .end:
       guard words.count == 1 else { return nil }
@@ -82,134 +82,141 @@ enum PlainModeCommand: String, CaseIterable {
       }
     default: break
     }
-    self = word
+    self = command
   }
 
-  private static let named: [String: PlainModeCommand] = [
-    "?": .help, "page": .page, "exit": .quit, "q": .quit,
+  private static let aliases: [String: PlainModeCommand] = [
+    "?": .help, "page": .tab, "exit": .quit, "q": .quit,
   ]
 }
 
 /// Executes plain-mode commands.
 extension Model {
   mutating func perform(
-    _ word: PlainModeCommand, _ rest: [String], _ say: (String) -> Void
+    _ command: PlainModeCommand, _ arguments: [String], _ printLine: (String) -> Void
   ) -> UpdateEffect {
-    switch word {
-    case .next: return advanceInLines(say)
+    switch command {
+    case .next: return advanceAndPrint(printLine)
     case .previous:
-      let response = follow(say) { $0.update(.key(.backspace)) }
-      if notice == nil { sayNarration(say) }
-      return response
+      let effect = printingSteps(printLine) { $0.update(.key(.backspace)) }
+      if notice == nil { printNarration(printLine) }
+      return effect
     case .forward, .backward:
-      playback.skipped = 0
-      _ = performAndSettle(.skip(word == .forward ? 1 : -1))
-      guard notice?.isRefusal != true else { break }
-      say(
-        "step \(history.step), \(world.now.rounded) s: \(plain.commentary.lastEvent[0])"
-          + (playback.skipped > 0 ? " (\(playback.skippedText))" : ""))
-      playback.skipped = 0
-    case .phase: return follow(say) { $0.perform(.next(.phase)) }
-    case .event: return follow(say) { $0.perform(.next(.event)) }
-    case .start: return jump("goto 0", say)
-    case .end: return jump("goto end", say)
-    case .whereAmI: plain.commentary.whereLines.forEach(say)
-    case .page: sayPage(rest, say)
-    case .picture: return .picture
+      playback.skippedEventCount = 0
+      _ = performAndRefresh(.skip(command == .forward ? 1 : -1))
+      guard notice?.isError != true else { break }
+      printLine(
+        "step \(history.step), \(world.now.rounded) s: \(plainModel.commentary.lastEvent[0])"
+          + (playback.skippedEventCount > 0 ? " (\(playback.skippedText))" : ""))
+      playback.skippedEventCount = 0
+    case .phase: return printingSteps(printLine) { $0.perform(.next(.phase)) }
+    case .event: return printingSteps(printLine) { $0.perform(.next(.event)) }
+    case .start: return jump("goto 0", printLine)
+    case .end: return jump("goto end", printLine)
+    case .whereAmI: plainModel.commentary.whereLines.forEach(printLine)
+    case .tab: printTab(arguments, printLine)
+    case .picture: return .screenshot
     case .open:
-      guard !rest.isEmpty else {
-        say("`open` needs a file or a demo, for example `open demos/2-primary-crash.pbft`")
+      guard !arguments.isEmpty else {
+        printLine("`open` needs a file or a demo, for example `open demos/2-primary-crash.pbft`")
         return .none
       }
-      return .open(rest.joined(separator: " "))
+      return .open(arguments.joined(separator: " "))
     case .brief, .full:
-      preferences.printsBriefly = word == .brief
-      say(
+      preferences.printsBriefly = command == .brief
+      printLine(
         preferences.printsBriefly
           ? "printing one sentence per step" : "printing a line for every event within a step")
-    case .help: help(rest).forEach(say)
+    case .help: help(arguments).forEach(printLine)
     case .quit: return .quit
     }
     return .none
   }
 
-  private mutating func performAndSettle(_ action: Action) -> UpdateEffect {
-    let start = start
+  private mutating func performAndRefresh(_ action: Action) -> UpdateEffect {
+    let start = stateSnapshot
     defer { refreshDerivedState(start) }
     return perform(action)
   }
 
   /// Moves to the lesson's next stop or, without a lesson, one event forward.
-  private mutating func advanceInLines(_ say: (String) -> Void) -> UpdateEffect {
-    guard lesson != nil else { return follow(say) { $0.performAndSettle(.forward) } }
-    let known = lesson?.reached.count
-    let response = follow(say) { $0.update(.key(.character(" "))) }
-    if lesson?.reached.count != known || notice == nil { sayNarration(say) }
-    return response
+  private mutating func advanceAndPrint(_ printLine: (String) -> Void) -> UpdateEffect {
+    guard lesson != nil else { return printingSteps(printLine) { $0.performAndRefresh(.forward) } }
+    let stopCountBefore = lesson?.reachedStops.count
+    let effect = printingSteps(printLine) { $0.update(.key(.character(" "))) }
+    if lesson?.reachedStops.count != stopCountBefore || notice == nil { printNarration(printLine) }
+    return effect
   }
 
   /// Prints the narration of the lesson's current stop.
-  private func sayNarration(_ say: (String) -> Void) {
-    guard let lesson, let stop = lesson.lastPassed(in: history) else { return }
-    let told = lesson.reached[stop].narration + LessonDrawing(scene: Scene(plain)).pointersTold
-    say(
-      "# stop \(stop + 1) of \(lesson.total): \(told.isEmpty ? activeQuestion?.question.text ?? "" : told)"
+  private func printNarration(_ printLine: (String) -> Void) {
+    guard let lesson, let stop = lesson.lastPassedStop(in: history) else { return }
+    let narration =
+      lesson.reachedStops[stop].narration
+      + LessonDrawing(scene: Scene(plainModel)).pointerDescription
+    printLine(
+      "# stop \(stop + 1) of \(lesson.stopCount): \(narration.isEmpty ? activeQuestion?.question.text ?? "" : narration)"
     )
-    printQuestion(say)
+    printQuestion(printLine)
   }
 
   /// Prints the current question's choices or solution, or the current assignment's goals.
-  func printQuestion(_ say: (String) -> Void) {
+  func printQuestion(_ printLine: (String) -> Void) {
     if let quizSession = classroom.quizSession, !quizSession.activeQuestion.isRevealed {
-      say("# " + quizSession.activeQuestion.question.text)
+      printLine("# " + quizSession.activeQuestion.question.text)
     }
     // Use a width at which nothing wraps, because a screen reader needs no line breaks.
-    for line in LessonDrawing(scene: Scene(plain)).linesOfStop(width: 2_000) {
-      say("# " + line.text)
+    for line in LessonDrawing(scene: Scene(plainModel)).stopDetailLines(width: 2_000) {
+      printLine("# " + line.text)
     }
   }
 
-  private func sayPage(_ rest: [String], _ say: (String) -> Void) {
-    guard let name = rest.first, let page = Tab(word: name) else {
-      say("expected \(PlainModeCommand.page.pattern); the tabs are \(Tab.words)")
+  private func printTab(_ arguments: [String], _ printLine: (String) -> Void) {
+    guard let name = arguments.first, let requestedTab = Tab(word: name) else {
+      printLine("expected \(PlainModeCommand.tab.pattern); the tabs are \(Tab.nameList)")
       return
     }
-    let sides = rest.dropFirst().first?.lowercased().split(separator: "x").compactMap { Int($0) }
+    let dimensions = arguments.dropFirst().first?.lowercased().split(separator: "x").compactMap {
+      Int($0)
+    }
     let size =
-      sides.map { Size(columns: $0.first ?? 0, rows: $0.count == 2 ? $0[1] : 0) } ?? display.size
-    guard (leastSize.columns...400).contains(size.columns),
-      (leastSize.rows...200).contains(size.rows)
+      dimensions.map { Size(columns: $0.first ?? 0, rows: $0.count == 2 ? $0[1] : 0) }
+      ?? display.size
+    guard (minimumScreenSize.columns...400).contains(size.columns),
+      (minimumScreenSize.rows...200).contains(size.rows)
     else {
-      say("expected a size from \(leastSize.columns)x\(leastSize.rows) to 400x200, such as 100x28")
+      printLine(
+        "expected a size from \(minimumScreenSize.columns)x\(minimumScreenSize.rows) to 400x200, such as 100x28"
+      )
       return
     }
-    if !world.knows(page) {
-      say(world.refusalForGuests)
+    if !world.isAvailable(requestedTab) {
+      printLine(world.pbftOnlyMessage)
       return
     }
-    var model = plain
-    model.show(page, at: size)
-    model.lookUpAll()
+    var model = plainModel
+    model.show(requestedTab, at: size)
+    model.finishHistoryScans()
     for row in draw(model, size).text.split(separator: "\n", omittingEmptySubsequences: false) {
-      say(String(row))
+      printLine(String(row))
     }
   }
 
   // MARK: Help
 
   /// All plain-mode commands and tab queries, in the order in which help lists them.
-  private var linearWords: [(name: String, pattern: String, explanation: String)] {
-    let own = PlainModeCommand.allCases.map { ($0.rawValue, $0.pattern, $0.explanation) }
-    let ofPages = TabQuery.all.map { ($0.name, $0.pattern, $0.explanation) }
-    let place = PlainModeCommand.allCases.firstIndex(of: .page) ?? 0
-    return own[..<place] + ofPages + own[place...]
+  private var plainModeHelpEntries: [(name: String, pattern: String, explanation: String)] {
+    let commandEntries = PlainModeCommand.allCases.map { ($0.rawValue, $0.pattern, $0.explanation) }
+    let queryEntries = TabQuery.all.map { ($0.name, $0.pattern, $0.explanation) }
+    let insertionIndex = PlainModeCommand.allCases.firstIndex(of: .tab) ?? 0
+    return commandEntries[..<insertionIndex] + queryEntries + commandEntries[insertionIndex...]
   }
 
   private func help(_ words: [String]) -> [String] {
     guard !words.isEmpty else {
-      let width = linearWords.map(\.pattern.count).max() ?? 0
+      let width = plainModeHelpEntries.map(\.pattern.count).max() ?? 0
       return ["commands for navigation and display:"]
-        + linearWords.map { "  \($0.pattern.left(width))  \($0.explanation)" }
+        + plainModeHelpEntries.map { "  \($0.pattern.leftAligned(width))  \($0.explanation)" }
         + ["scenario commands (type `help COMMAND` for the arguments):"]
         + languageHelp("")
         + [
@@ -225,23 +232,25 @@ extension Model {
     let line = words.joined(separator: " ")
     let first: String = words[0].lowercased()
     let name: String = PlainModeCommand([first])?.rawValue ?? first
-    let own = linearWords.filter { $0.name == name }
+    let plainModeLines = plainModeHelpEntries.filter { $0.name == name }
       .map { "\($0.pattern): \($0.explanation)" }
     // Except for the listed names, a plain-mode command differs from the prompt command of the same
     // name, so the prompt's help does not apply.
-    let isOwn: Bool =
-      !own.isEmpty && !["next", "rule", "open", "help", "state", "log"].contains(name)
-    let guide: [String] = isOwn ? ["example: \(example(of: name))"] : help(on: line) ?? []
-    let follows = isOwn ? [] : languageHelp(line + " ")
-    let lines = own + guide + (follows.isEmpty ? [] : ["arguments:"] + follows)
+    let isPlainModeOnly: Bool =
+      !plainModeLines.isEmpty && !["next", "rule", "open", "help", "state", "log"].contains(name)
+    let guide: [String] = isPlainModeOnly ? ["example: \(example(of: name))"] : help(on: line) ?? []
+    let argumentLines = isPlainModeOnly ? [] : languageHelp(line + " ")
+    let lines =
+      plainModeLines + guide + (argumentLines.isEmpty ? [] : ["arguments:"] + argumentLines)
     if !lines.isEmpty { return lines }
-    let begins = languageHelp(line)
-    return begins.isEmpty ? [missingHelp(on: line)] : begins
+    let completions = languageHelp(line)
+    return completions.isEmpty ? [noHelpMessage(on: line)] : completions
   }
 
   /// Returns a command's usage pattern without the brackets around its optional parts.
   private func example(of name: String) -> String {
-    linearWords.first { $0.name == name }?.pattern.filter { $0 != "[" && $0 != "]" } ?? name
+    plainModeHelpEntries.first { $0.name == name }?.pattern.filter { $0 != "[" && $0 != "]" }
+      ?? name
   }
 
   /// Returns one help line for each completion of `line`.
@@ -250,6 +259,6 @@ extension Model {
     model.prompt.replace(with: line)
     let candidates = model.candidates
     let width = min(candidates.map(\.text.columns).max() ?? 0, 24)
-    return candidates.map { "  \($0.text.left(width))  \($0.explanation)" }
+    return candidates.map { "  \($0.text.leftAligned(width))  \($0.explanation)" }
   }
 }

@@ -9,7 +9,7 @@ struct TabQuery: Sendable {
   let requiresPBFT: Bool
   /// The required number of arguments, or nil for any; a line with a different number is not
   /// treated as this query.
-  let count: Int?
+  let argumentCount: Int?
   /// Returns the output lines for the given arguments, or nil if the arguments are invalid.
   let answer: @Sendable (inout Model, [String]) -> [String]?
 }
@@ -21,28 +21,29 @@ extension TabQuery {
   /// Finds the query that the first word names; fails if there is none or the number of arguments
   /// does not match.
   init?(_ words: [String]) {
-    guard let word = Self.all.first(where: { $0.name == words.first }),
-      word.count.map({ $0 == words.count - 1 }) != false
+    guard let query = Self.all.first(where: { $0.name == words.first }),
+      query.argumentCount.map({ $0 == words.count - 1 }) != false
     else { return nil }
-    self = word
+    self = query
   }
 
   /// The largest number that a query accepts as an argument.
-  static let most = 1 << 40
+  static let maxNumericArgument = 1 << 40
 }
 
 extension TabDefinition {
   /// Makes a query, which gets a copy of the tab's state once the scans in `needs` are complete.
   static func query(
-    _ name: String, as pattern: String? = nil, followedBy count: Int? = nil, ofPBFT: Bool = false,
+    _ name: String, as pattern: String? = nil, argumentCount count: Int? = nil,
+    requiresPBFT: Bool = false,
     needs: [Lookup] = [], _ explanation: String,
     answer: @escaping @Sendable (inout Self, inout ActionContext, [String]) -> [String]?
   ) -> TabQuery {
     TabQuery(
-      name: name, pattern: pattern ?? name, explanation: explanation, requiresPBFT: ofPBFT,
-      count: count
+      name: name, pattern: pattern ?? name, explanation: explanation, requiresPBFT: requiresPBFT,
+      argumentCount: count
     ) { model, words in
-      for lookup in needs { model.lookups.follow(lookup, in: model.history, atMost: nil) }
+      for lookup in needs { model.lookups.continueScan(lookup, in: model.history, atMost: nil) }
       var (copy, lines): (Self, [String]?) = (model.tabs[Self.self], nil)
       model.withContext(isPlain: true) { lines = answer(&copy, &$1, words) }
       return lines

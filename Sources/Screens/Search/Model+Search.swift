@@ -14,8 +14,8 @@ extension Model {
       }
       pending.search = try SearchWork(command, in: history)
     } catch {
-      if isPromptOpen { prompt.refusal = error.description }
-      return showRefusal(error.description)
+      if isPromptOpen { prompt.rejection = error.description }
+      return showError(error.description)
     }
     (overlay, notice, isRunning) = (nil, nil, false)
     guard !pending.runsWorkInSlices, !display.isPlainMode else { return showSearchProgress() }
@@ -31,13 +31,13 @@ extension Model {
   mutating func continueSearch(at time: Duration) {
     guard var work = pending.search.take() else { return }
     do throws(CommandError) {
-      guard let (report, changed) = try work.proceed(in: history, at: time) else {
+      guard let (report, newHistory) = try work.proceed(in: history, at: time) else {
         pending.search = work
         return
       }
-      show(report, of: work.command, on: changed)
+      show(report, of: work.command, on: newHistory)
     } catch {
-      showRefusal(error.description)
+      showError(error.description)
     }
   }
 
@@ -51,29 +51,29 @@ extension Model {
   }
 
   private mutating func show(
-    _ report: SearchWork.Report, of command: SearchCommand, on changed: History?
+    _ report: SearchWork.Report, of command: SearchCommand, on newHistory: History?
   ) {
-    if let changed, let fork = report.fork {
-      return show(retraction: report.summary, after: fork, on: changed)
+    if let newHistory, let fork = report.fork {
+      return show(retraction: report.summary, after: fork, on: newHistory)
     }
     var lines: [String] = report.lines
     let scope: String = comparesProtocols ? " (in \(world.protocolName) only)" : ""
     notice = Notice(report.summary + scope)
-    if let changed {
+    if let newHistory {
       let (start, count): (Int, Int) = (history.step, history.branches.count)
-      history = changed
-      let place: String =
+      history = newHistory
+      let location: String =
         "step \(history.step) of the branch \(history.branches[history.branch].name)"
       if report.isAttack {
         playback.undoLog.record(from: start, in: history)
         cursor.tab = .diagram
         lines += [
-          "This is \(place). To step through the attack, type `goto \(start)` and then `next note`."
+          "This is \(location). To step through the attack, type `goto \(start)` and then `next note`."
         ]
       } else {
         let isNew: Bool = history.branches.count > count
         lines += [
-          "This is \(place), \(isNew ? "a new run with" : "reached with") only the needed faults."
+          "This is \(location), \(isNew ? "a new run with" : "reached with") only the needed faults."
         ]
       }
     }
@@ -82,12 +82,14 @@ extension Model {
 
   /// Switches to the branch that omits the retracted command, at the same simulated time or just
   /// after the fork.
-  private mutating func show(retraction summary: String, after fork: Int, on changed: History) {
-    let (now, isAtEnd, isBefore): (Instant, Bool, Bool) = (
+  private mutating func show(retraction summary: String, after fork: Int, on newHistory: History) {
+    let (now, isAtEnd, isBeforeFork): (Instant, Bool, Bool) = (
       world.now, history.step == history.end, history.step <= fork
     )
-    history = changed
-    if !isAtEnd { history.seek(max(isBefore ? 0 : history.latestStep(notAfter: now), fork + 1)) }
+    history = newHistory
+    if !isAtEnd {
+      history.seek(max(isBeforeFork ? 0 : history.latestStep(notAfter: now), fork + 1))
+    }
     notice = Notice(
       "\(summary); now on branch \(history.branches[history.branch].name) (\(otherBranchesHint))"
     )
@@ -95,18 +97,18 @@ extension Model {
 
   /// Runs the pending search to completion and prints the result, for plain mode.
   package mutating func finishSearch(
-    clock: () -> Duration, showProgress: (String) -> Void = { _ in }, tell: (String) -> Void
+    clock: () -> Duration, showProgress: (String) -> Void = { _ in }, output: (String) -> Void
   ) {
     guard pending.search != nil else { return }
-    let (start, shown): ((moment: Moment, world: World), Tab) = (start, tab)
+    let (start, originalTab): ((moment: Moment, world: World), Tab) = (stateSnapshot, tab)
     while let work = pending.search {
       showProgress(work.progress)
       if pending.isStopped() { stopSearch() } else { continueSearch(at: clock()) }
     }
-    printNotice(tell)
-    for line in (window as? TextWindow)?.lines ?? [] { tell(line.visible) }
-    (overlay, pending.progress, cursor.tab) = (nil, nil, shown)
+    printNotice(output)
+    for line in (window as? TextWindow)?.lines ?? [] { output(line.escapingControls) }
+    (overlay, pending.progress, cursor.tab) = (nil, nil, originalTab)
     refreshDerivedState(start)
-    printNotice(tell)
+    printNotice(output)
   }
 }

@@ -55,8 +55,10 @@ struct SearchWork: Sendable {
   mutating func proceed(in history: History, at time: Duration) throws(CommandError)
     -> (report: Report, history: History?)?
   {
-    let passed: Int = time.microseconds - (lastReading ?? time).microseconds
-    (lastReading, elapsed) = (time, Duration(microseconds: elapsed.microseconds + max(passed, 0)))
+    let deltaMicroseconds: Int = time.microseconds - (lastReading ?? time).microseconds
+    (lastReading, elapsed) = (
+      time, Duration(microseconds: elapsed.microseconds + max(deltaMicroseconds, 0))
+    )
     switch stage {
     case .searching(var search, let limits):
       if let seconds = limits.seconds, elapsed >= .seconds(seconds) { search.stopTryingPlans() }
@@ -83,15 +85,16 @@ struct SearchWork: Sendable {
       stage = .retracting(retraction)
       guard isOver else { return nil }
       let skipped: String =
-        retraction.inapplicable.isEmpty
-        ? "" : "; no longer applicable: \(retraction.inapplicable.summary)"
+        retraction.skippedCommands.isEmpty
+        ? "" : "; no longer applicable: \(retraction.skippedCommands.summary)"
       stage = .building(
         BranchBuilder(
-          retraction.commands, named: "no-\(retraction.leftOut[0].branchName)",
-          from: retraction.fork,
+          retraction.commands, named: "no-\(retraction.omittedCommands[0].branchName)",
+          from: retraction.forkStep,
           of: history),
         Report(
-          summary: "took back `\(retraction.leftOut.summary)`" + skipped, fork: retraction.fork))
+          summary: "took back `\(retraction.omittedCommands.summary)`" + skipped,
+          fork: retraction.forkStep))
     case .building(var builder, let report):
       do throws(CommandError) {
         if try builder.proceed(for: Self.recordedSteps) { return (report, builder.history) }
@@ -114,7 +117,8 @@ struct SearchWork: Sendable {
         + "plans tried, \(elapsed.microseconds / 1_000_000)\(limits.seconds.map { " of \($0)" } ?? "") s"
     case .reducing(let needed):
       "replaying the branch with fewer faults: \(pluralised(needed.replayCount, "replay")) so far"
-    case .retracting(let retraction): "replaying the branch without `\(retraction.leftOut.summary)`"
+    case .retracting(let retraction):
+      "replaying the branch without `\(retraction.omittedCommands.summary)`"
     case .building(let builder, _): "recording the branch: step \(builder.history.step.grouped)"
     }
   }

@@ -20,7 +20,7 @@ struct EquivocationPlan {
     }
     let colludes: Bool = world.supports(.certificates) && !isCounted
     guard !world.leads(id) else {
-      lead(
+      planForPrimary(
         id, with: colludes ? equivocators.filter { $0 != id } : [], in: world, isCounted: isCounted,
         requestHint)
       return
@@ -44,7 +44,7 @@ struct EquivocationPlan {
     explanation = "both vote for whichever request a replica was sent"
   }
 
-  private mutating func lead(
+  private mutating func planForPrimary(
     _ id: ReplicaID, with accomplices: [ReplicaID], in world: World, isCounted: Bool,
     _ requestHint: String
   ) {
@@ -64,7 +64,7 @@ struct EquivocationPlan {
     }
     // Without arguments, `equivocate` uses the first two waiting requests; if one has been proposed
     // already, the plan names the requests explicitly.
-    let isBusy: Bool = world.summary(of: id).lastUsed > world.lastExecuted(of: id)
+    let isBusy: Bool = world.summary(of: id).lastLoggedSequence > world.lastExecuted(of: id)
     commands = [
       .equivocate(
         id, isBusy ? Self.split(names, by: id, with: accomplices, in: world) : Equivocation())

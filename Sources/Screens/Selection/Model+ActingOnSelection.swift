@@ -5,18 +5,22 @@ internal import Simulation
 extension Model {
   mutating func actOnSelection(_ action: Action) {
     guard let offer = offeredActions.first(where: { $0.action == action }) else {
-      return showRefusal(whyNotOffered(action))
+      return showError(whyNotOffered(action))
     }
-    let (listed, before): (Envelope?, [Envelope]) = (listedCopy, world.inFlight)
-    guard performCommands(offer.commands, explaining: offer.explanation), let listed else { return }
+    let (selectedEnvelope, inFlightBefore): (Envelope?, [Envelope]) = (
+      selectedInFlightMessage, world.inFlight
+    )
+    guard performCommands(offer.commands, explaining: offer.explanation), let selectedEnvelope
+    else { return }
     // In the list of messages, the selection moves on to the next one that is still in flight.
     let remaining: [Int] = world.inFlight.map(\.id)
-    cursor.message = before.map(\.id).drop { $0 != listed.id }.first(where: remaining.contains)
+    cursor.message = inFlightBefore.map(\.id).drop { $0 != selectedEnvelope.id }.first(
+      where: remaining.contains)
   }
 
   /// If a message is selected, makes its recipient the current replica, for the windows that
   /// describe a replica.
-  mutating func followSelectionToReplica() {
+  mutating func selectRecipientOfSelectedMessage() {
     guard overlay == nil, case .copy(let copy) = selection, case .replica(let id) = copy.to else {
       return
     }
@@ -29,10 +33,10 @@ extension Model {
     case .replica where action == .members:
       return
         "this cluster cannot be reconfigured; `world spare=2` starts one with two spare replicas"
-    case .copy(let copy) where action.isForCopies: return whyNotInFlight(copy)
-    case .message where action.isForCopies:
+    case .copy(let copy) where action.actsOnMessage: return whyNotInFlight(copy)
+    case .message where action.actsOnMessage:
       return "no copy of \(selection.name) is in flight; ← steps back"
-    case _ where !action.isForCopies:
+    case _ where !action.actsOnMessage:
       return "\(selection.name) is selected, not a replica; "
         + (activeFilter == nil ? "a digit selects one" : "press C for the Cluster tab")
     case _ where world.inFlight.isEmpty: return "no message is in flight; \(hint(.request))"

@@ -28,10 +28,11 @@ extension Model {
       switch selection {
       case .replica(let id): actions(on: id)
       case .link(let pair): actions(on: pair)
-      case .copy, .message: inspection(of: selection) + actions(on: envelopes(of: selection))
+      case .copy, .message:
+        inspectionActions(for: selection) + actions(on: envelopes(of: selection))
       case .other: []
       }
-    return (tabs[tab].actions(in: Scene(self)) + common).filter { world.knows($0.action) }
+    return (tabs[tab].actions(in: Scene(self)) + common).filter { world.isAvailable($0.action) }
   }
 
   // MARK: Replica actions
@@ -49,9 +50,9 @@ extension Model {
         : OfferedAction(
           action: .crash, title: "Crash", hint: "crash", commands: [.crash(id)],
           explanation: "\(id) sends and receives nothing (press c to restart it)"),
-      restart, delay(of: id),
+      restart, delayAction(for: id),
     ]
-    if world.misbehaviour(of: id) == nil {
+    if world.firstActiveFault(of: id) == nil {
       let plan: EquivocationPlan = EquivocationPlan(
         for: id, in: world, isCounted: countsCommands, hint(.request))
       actions += [
@@ -76,7 +77,7 @@ extension Model {
         OfferedAction(
           action: .members, title: "Join or leave the cluster",
           commands: [.request(administrator, .members(change))],
-          explanation: world.numbers(after: change)))
+          explanation: world.describeEffect(of: change)))
     }
     return actions + [
       OfferedAction(action: .faults, title: "Other faults"),
@@ -84,7 +85,7 @@ extension Model {
     ]
   }
 
-  private func delay(of id: ReplicaID) -> OfferedAction {
+  private func delayAction(for id: ReplicaID) -> OfferedAction {
     let links: LinkPattern = LinkPattern(from: .replica(id), to: nil)
     let isDelayed: Bool = world.linkFaults.contains {
       $0.from == .replica(id) && $0.state.delay > .seconds(0)
@@ -122,50 +123,58 @@ extension Model {
 
   // MARK: Message actions
 
-  private func inspection(of selection: SelectedItem) -> [OfferedAction] {
+  private func inspectionActions(for selection: SelectedItem) -> [OfferedAction] {
     selection.copies.contains { $0.id != nil } && tab != .message
       ? [.inspection] : []
   }
 
   private func actions(on selected: [Envelope]) -> [OfferedAction] {
     guard let first = selected.first else { return [] }
-    let all: LinkPattern = LinkPattern(
+    let allCopiesPattern: LinkPattern = LinkPattern(
       from: first.from, to: nil, only: MessageFilter(like: first.message))
-    let siblings: [Envelope] = world.copies(matching: all, for: .drop)
+    let allCopies: [Envelope] = world.copies(matching: allCopiesPattern, for: .drop)
     func offer(
       _ action: Action, _ verb: CopyAction, _ title: String, on envelopes: [Envelope], hint: String?
     ) -> OfferedAction {
       let affected: [Envelope] = envelopes.filter { verb != .hold || !$0.isHeld }
-      let isAll: Bool = affected.count > 1 && envelopes.count == siblings.count && !countsCommands
+      let affectsAllCopies: Bool =
+        affected.count > 1 && envelopes.count == allCopies.count && !countsCommands
       return OfferedAction(
         action: action, title: title, hint: hint,
-        commands: isAll ? [.each(verb, all)] : affected.map { verb.command(on: .number($0.id)) })
+        commands: affectsAllCopies
+          ? [.each(verb, allCopiesPattern)] : affected.map { verb.command(on: .number($0.id)) })
     }
-    let isHeld: Bool = selected.allSatisfy(\.isHeld)
-    let areHeld: Bool = siblings.allSatisfy(\.isHeld)
-    let copies: String =
-      siblings.count == 1
-      ? "the only copy" : siblings.count == 2 ? "both copies" : "all \(siblings.count) copies"
+    let isSelectionHeld: Bool = selected.allSatisfy(\.isHeld)
+    let areAllCopiesHeld: Bool = allCopies.allSatisfy(\.isHeld)
+    let copiesPhrase: String =
+      allCopies.count == 1
+      ? "the only copy" : allCopies.count == 2 ? "both copies" : "all \(allCopies.count) copies"
     let dropAll: OfferedAction = offer(
-      .dropAll, .drop, "Drop \(copies)", on: siblings, hint: siblings.count > 1 ? "drop all" : nil)
+      .dropAll, .drop, "Drop \(copiesPhrase)", on: allCopies,
+      hint: allCopies.count > 1 ? "drop all" : nil)
     // Other replicas forward a primary's PRE-PREPARE and NEW-VIEW, so those must be blocked from
     // every sender.
-    let isPassedOn: Bool = [.prePrepare, .newView].contains(first.message.kind)
-    let resent: LinkPattern = isPassedOn ? LinkPattern(from: nil, to: nil, only: all.only) : all
+    let canBeForwarded: Bool = [.prePrepare, .newView].contains(first.message.kind)
+    let resentPattern: LinkPattern =
+      canBeForwarded
+      ? LinkPattern(from: nil, to: nil, only: allCopiesPattern.only) : allCopiesPattern
     return [
       offer(.deliver, .deliver, "Deliver now", on: selected, hint: "deliver"),
       offer(.drop, .drop, "Drop", on: selected, hint: "drop"),
       offer(
-        .hold, isHeld ? .release : .hold, isHeld ? "Release" : "Hold back", on: selected,
-        hint: isHeld ? "release" : "hold"),
-      offer(.deliverAll, .deliver, "Deliver \(copies)", on: siblings, hint: nil),
+        .hold, isSelectionHeld ? .release : .hold, isSelectionHeld ? "Release" : "Hold back",
+        on: selected,
+        hint: isSelectionHeld ? "release" : "hold"),
+      offer(.deliverAll, .deliver, "Deliver \(copiesPhrase)", on: allCopies, hint: nil),
       dropAll,
       OfferedAction(
-        action: .dropResent, title: "Drop \(copies) and any resent",
-        commands: [.cut(resent)] + (countsCommands ? dropAll.commands : [.each(.drop, all)])),
+        action: .dropResent, title: "Drop \(copiesPhrase) and any resent",
+        commands: [.cut(resentPattern)]
+          + (countsCommands ? dropAll.commands : [.each(.drop, allCopiesPattern)])),
       offer(
-        .holdAll, areHeld ? .release : .hold, "\(areHeld ? "Release" : "Hold back") \(copies)",
-        on: siblings, hint: nil),
+        .holdAll, areAllCopiesHeld ? .release : .hold,
+        "\(areAllCopiesHeld ? "Release" : "Hold back") \(copiesPhrase)",
+        on: allCopies, hint: nil),
     ]
   }
 }

@@ -66,13 +66,13 @@ extension MessageCopy {
 
 extension SharedState {
   /// The selection on a tab that shows the replicas and can list the messages in flight.
-  var replicaOrListedCopy: SelectedItem {
-    listedCopy.map { .copy(MessageCopy($0)) } ?? .replica(replica)
+  var selectedReplicaOrMessage: SelectedItem {
+    selectedInFlightMessage.map { .copy(MessageCopy($0)) } ?? .replica(replica)
   }
 
   /// The message selected in the in-flight list; once it has left the list, the next message to
   /// arrive.
-  var listedCopy: Envelope? {
+  var selectedInFlightMessage: Envelope? {
     guard cursor.focus == .messages else { return nil }
     let inFlight: [Envelope] = world.inFlight
     return inFlight.first { $0.id == cursor.message } ?? inFlight.first
@@ -88,11 +88,11 @@ extension SharedState {
     guard let sent = history.sentMessage(of: id)?.copy(id) else {
       return "#\(id) has not been sent yet"
     }
-    guard let time = sent.decided?.rounded else { return "#\(id) is no longer in flight" }
+    guard let time = sent.finalStatusTime?.rounded else { return "#\(id) is no longer in flight" }
     guard case .lost(let loss) = sent.status else {
       return "#\(id) already arrived at \(time) s; ← steps back"
     }
     return
-      "#\(id) was lost at \(time) s (\(EventFormatter(world, rounds: true).reason(loss, copy.from, copy.to)))"
+      "#\(id) was lost at \(time) s (\(EventFormatter(world, roundsTimes: true).reason(loss, copy.from, copy.to)))"
   }
 }

@@ -24,9 +24,9 @@ extension Model {
   /// Plays a scenario to its end, continuing after failing lines, and returns the error messages.
   package mutating func playWholeLesson() -> [String] {
     var problems: [String] = []
-    while let reached = lesson?.reached.count, let problem = playLesson() {
+    while let stopCountBefore = lesson?.reachedStops.count, let problem = playLesson() {
       problems.append(problem)
-      if lesson?.reached.count == reached { break }
+      if lesson?.reachedStops.count == stopCountBefore { break }
     }
     return problems
   }
@@ -44,7 +44,7 @@ extension Model {
 
   /// Moves to a point in the history and draws the screen; at a lesson's stop, it draws the tab
   /// that the lesson selects.
-  package mutating func picture(at moment: Moment, stop: Int?, size: Size) -> CellBuffer {
+  package mutating func screenshot(at moment: Moment, stop: Int?, size: Size) -> CellBuffer {
     seek(Moment(branch: moment.branch, step: max(moment.step - 1, 0)))
     let previous: World = world
     seek(moment)
@@ -52,27 +52,28 @@ extension Model {
       moment.step > 0 ? previous : nil, false, true
     )
     if let stop {
-      lesson?.visited = stop
+      lesson?.lastVisitedStop = stop
       showLessonTab()
     }
     _ = update(.resize(size))
-    lookUpAll()
+    finishHistoryScans()
     notice = nil
     return draw(self, size)
   }
 
   /// Draws the tab that the lesson selects at a stop; nil for tabs that the export's own diagram
   /// and replica cards replace.
-  package func tabPicture(ofStop stop: Int, size: Size) -> (title: String, cells: CellBuffer)? {
+  package func tabScreenshot(ofStop stop: Int, size: Size) -> (title: String, cells: CellBuffer)? {
     var model: Model = self
-    model.lesson?.visited = stop
+    model.lesson?.lastVisitedStop = stop
     model.showLessonTab()
     guard ![.cluster, .network, .diagram, .compare].contains(model.tab) else { return nil }
     _ = model.update(.resize(size))
-    model.lookUpAll()
+    model.finishHistoryScans()
     let screen: CellBuffer = draw(model, size)
-    let body: Region = BodyLayout(Scene(model)).rest
-    let last: Int = (body.y..<body.endY).last { !screen.row($0).allSatisfy(\.isBlank) } ?? body.y
-    return (model.tab.title, screen.rows(body.y..<last + 1))
+    let body: Region = BodyLayout(Scene(model)).tabContent
+    let lastUsedRow: Int =
+      (body.y..<body.endY).last { !screen.row($0).allSatisfy(\.isBlank) } ?? body.y
+    return (model.tab.title, screen.rows(body.y..<lastUsedRow + 1))
   }
 }

@@ -45,7 +45,7 @@ extension ClusterDrawing {
     return ClusterSummary(
       heading: [
         Span("\(world.protocolName): ", .plain.bold),
-        Span("\(header.sizes[0]), \(labels.change), \(labels.leader), "),
+        Span("\(header.sizeLabels[0]), \(labels.viewLabel), \(labels.leader), "),
       ] + header.health(100),
       cards: cards,
       clients: world.clients.filter { $0.outstanding != nil || $0.accepted != nil }.map {
@@ -60,14 +60,14 @@ package struct StepSummary: Sendable {
   /// One cluster summary for each of ``Model/comparedHistories``.
   package let clusters: [ClusterSummary]
   package let lastEvent: String
-  package let awaited: String?
+  package let waitingText: String?
 
   package init(_ model: Model) {
     let scenes: [Scene] = model.exportedScenes
     clusters = scenes.map { ClusterDrawing(scene: $0).clusterSummary }
     let sentences: [String] = CommentaryDrawing(scene: scenes[0], notice: model.notice).lastEvent
     lastEvent = sentences[model.history.step == 0 ? sentences.count - 1 : 0]
-    let things: [String] = Narrator(model.world, suggestsCommands: false).awaited
-    awaited = (things.first { $0.count <= 100 } ?? things.last).map { "Waiting for \($0)" }
+    let wordings: [String] = Narrator(model.world, suggestsCommands: false).awaitedDescriptions
+    waitingText = (wordings.first { $0.count <= 100 } ?? wordings.last).map { "Waiting for \($0)" }
   }
 }

@@ -22,24 +22,24 @@ extension Lesson {
   /// The history position of each stop that has been reached; nil for a stop whose branch was
   /// deleted.
   package var stopMoments: [Moment?] {
-    reached.map { stop in stop.branch.map { Moment(branch: $0, step: stop.step) } }
+    reachedStops.map { stop in stop.branch.map { Moment(branch: $0, step: stop.step) } }
   }
 
   /// A summary for each stop that has been reached.
   package func stopSummaries(in history: History) -> [StopSummary] {
     let moments: [Moment?] = stopMoments
-    func solution(of asked: Scenario.QuestionBlock) -> Solution? {
-      if let known = answers[asked.ask]?.solution { return known }
-      guard let stop = asked.reveal.flatMap(stops.firstIndex), stop < moments.count,
+    func solution(of block: Scenario.QuestionBlock) -> Solution? {
+      if let cached = answers[block.askIndex]?.solution { return cached }
+      guard let stop = block.revealIndex.flatMap(stopLineIndices.firstIndex), stop < moments.count,
         let moment = moments[stop]
       else { return nil }
-      return try? asked.solution(in: history.world(at: moment))
+      return try? block.solution(in: history.world(at: moment))
     }
     return moments.indices.map { stop in
-      let question: Scenario.QuestionBlock? = asked(at: stop)
+      let question: Scenario.QuestionBlock? = questionBlock(at: stop)
       return StopSummary(
-        text: reached[stop].narration, question: question,
-        revealsAnswer: question.map { $0.ask != line(of: stop) } ?? false,
+        text: reachedStops[stop].narration, question: question,
+        revealsAnswer: question.map { $0.askIndex != line(of: stop) } ?? false,
         solution: question.flatMap(solution),
         assignment: line(of: stop).flatMap(scenario.assignment))
     }

@@ -35,7 +35,7 @@ package struct Tab: Sendable, CaseIterable {
 }
 
 extension Tab: Hashable {
-  package static func == (one: Tab, other: Tab) -> Bool { one.definition == other.definition }
+  package static func == (lhs: Tab, rhs: Tab) -> Bool { lhs.definition == rhs.definition }
 
   package func hash(into hasher: inout Hasher) { hasher.combine(ObjectIdentifier(definition)) }
 }
@@ -46,24 +46,24 @@ extension Tab: CustomStringConvertible {
   package var word: String { definition.word }
 
   /// The title as it is typed: `view-change`, `compare`.
-  package var typedTitle: String { Self.typed(title) }
+  package var typedTitle: String { Self.typedForm(title) }
 
   package var description: String { word }
 
-  static func typed(_ title: String) -> String { title.lowercased().replacing(" ", with: "-") }
+  static func typedForm(_ title: String) -> String { title.lowercased().replacing(" ", with: "-") }
 
   /// The tab with this name or title, which may be abbreviated; nil if none or several match.
   ///
   /// Names come before titles, so `c` is Cluster and `co` is Compare.
   package init?(word: String) {
     let word = word.lowercased()
-    let named: [Tab] = Tab.allCases.filter { $0.word.hasPrefix(word) }
-    let pages: [Tab] =
-      named.isEmpty ? Tab.allCases.filter { $0.typedTitle.hasPrefix(word) } : named
-    guard let page = pages.first, pages.count == 1 else { return nil }
-    self = page
+    let nameMatches: [Tab] = Tab.allCases.filter { $0.word.hasPrefix(word) }
+    let matches: [Tab] =
+      nameMatches.isEmpty ? Tab.allCases.filter { $0.typedTitle.hasPrefix(word) } : nameMatches
+    guard let tab = matches.first, matches.count == 1 else { return nil }
+    self = tab
   }
 
   /// The names of all tabs, for the error message about an unknown one.
-  package static var words: String { allCases.map(\.typedTitle).joined(separator: ", ") }
+  package static var nameList: String { allCases.map(\.typedTitle).joined(separator: ", ") }
 }

@@ -56,15 +56,16 @@ protocol TabDefinition: Sendable {
   /// Whether the tab needs more ticks to finish loading its content from the history.
   var isLookingUp: Bool { get }
   /// Returns the region in which the tab shows a message copy, so that a lesson can highlight it.
-  func region(ofCopy id: Int, in page: Region, _ scene: Scene) -> Region?
+  func region(ofCopy id: Int, in tabRegion: Region, _ scene: Scene) -> Region?
   /// Returns the region in which the tab shows a replica's votes for a phase, so that a lesson can
   /// highlight it.
-  func region(of cell: WhyCell, at replica: ReplicaID, in page: Region, _ scene: Scene) -> Region?
+  func region(of cell: WhyCell, at replica: ReplicaID, in tabRegion: Region, _ scene: Scene)
+    -> Region?
   /// Called before the user's key opens the tab, with the selection of the previous tab.
   mutating func open(from selection: SelectedItem, _ context: inout ActionContext)
 
   /// Returns the reason why the tab currently blocks an action; nil if the action is allowed.
-  func refusal(of action: Action) -> String?
+  func rejection(of action: Action) -> String?
   /// Handles Esc; returns false if Esc should leave the tab.
   mutating func handleEscape(_ context: inout ActionContext) -> Bool
 
@@ -77,7 +78,7 @@ protocol TabDefinition: Sendable {
 }
 
 extension TabDefinition {
-  static var word: String { Tab.typed(title) }
+  static var word: String { Tab.typedForm(title) }
 
   static var requiresPBFT: Bool { false }
 
@@ -92,9 +93,11 @@ extension TabDefinition {
   mutating func open(from selection: SelectedItem, _ context: inout ActionContext) {}
   func lookups(on display: Display) -> [Lookup] { [] }
   var isLookingUp: Bool { false }
-  func refusal(of action: Action) -> String? { nil }
-  func region(ofCopy id: Int, in page: Region, _ scene: Scene) -> Region? { nil }
-  func region(of cell: WhyCell, at replica: ReplicaID, in page: Region, _ scene: Scene) -> Region? {
+  func rejection(of action: Action) -> String? { nil }
+  func region(ofCopy id: Int, in tabRegion: Region, _ scene: Scene) -> Region? { nil }
+  func region(of cell: WhyCell, at replica: ReplicaID, in tabRegion: Region, _ scene: Scene)
+    -> Region?
+  {
     nil
   }
 
@@ -133,8 +136,8 @@ package struct AnyTabAction: Sendable {
 }
 
 extension AnyTabAction: Hashable {
-  package static func == (one: AnyTabAction, other: AnyTabAction) -> Bool {
-    AnyHashable(one.action) == AnyHashable(other.action)
+  package static func == (lhs: AnyTabAction, rhs: AnyTabAction) -> Bool {
+    AnyHashable(lhs.action) == AnyHashable(rhs.action)
   }
 
   package func hash(into hasher: inout Hasher) { hasher.combine(AnyHashable(action)) }
@@ -142,5 +145,7 @@ extension AnyTabAction: Hashable {
 
 extension Action {
   /// Wraps an action that belongs to one tab.
-  static func onTab(_ action: some TabAction) -> Action { .own(AnyTabAction(action: action)) }
+  static func onTab(_ action: some TabAction) -> Action {
+    .tabSpecific(AnyTabAction(action: action))
+  }
 }

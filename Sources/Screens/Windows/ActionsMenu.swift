@@ -10,7 +10,7 @@ struct ActionsMenu: ListWindow {
   private var filter: TypedFilter?
   private var subject: String
   private var offers: [OfferedAction]
-  let takesTypedKeys: Bool = true
+  let receivesRawKeys: Bool = true
 
   init(_ model: Model) { (subject, offers) = (model.selection.name, model.offeredActions) }
 
@@ -23,7 +23,7 @@ struct ActionsMenu: ListWindow {
   /// titles.
   func menu(in world: World) -> [OfferedAction] {
     var menu: [OfferedAction] = []
-    for offer in offers where offer.commands.first.flatMap(world.obstacle) == nil {
+    for offer in offers where offer.commands.first.flatMap(world.validationError) == nil {
       if !menu.contains(where: { $0.title == offer.title }) { menu.append(offer) }
     }
     return filter?.ranked(menu, name: \.title) { $0.commands.map(\.text).joined(separator: " ") }
@@ -37,13 +37,13 @@ struct ActionsMenu: ListWindow {
 
   mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool {
     let keys: KeyMap = context.scene.keys
-    if let typed = filter?.taking(key)
+    if let typed = filter?.applying(key)
       ?? (filter == nil && key == .character("/") ? TypedFilter() : nil)
     {
       (choice, filter) = (0, typed)
-    } else if keys.standard(key) == .enter {
+    } else if keys.defaultKey(key) == .enter {
       click(line: choice, &context)
-    } else if !move(keys.standard(key), among: menu(in: context.world).count) {
+    } else if !move(keys.defaultKey(key), among: menu(in: context.world).count) {
       guard let action = keys.action(for: key, on: context.cursor.tab),
         offers.contains(where: { $0.action == action })
       else { return false }
@@ -65,9 +65,10 @@ struct ActionsMenu: ListWindow {
       title: subject.sentenceCased + (filter?.suffix(scene.glyphs) ?? ""),
       lines: menu.indices.map {
         Chooser.Line(
-          spans: [Span(labels[$0].left(width), Style(.key)), Span(menu[$0].title)], choice: $0)
-      }, chosen: choice, detail: commands.isEmpty ? [] : [commandLine(commands)],
-      keys: "Enter: apply  /: search  Esc: close", detailRows: 1, leastWidth: 44)
+          spans: [Span(labels[$0].leftAligned(width), Style(.key)), Span(menu[$0].title)],
+          choice: $0)
+      }, selectedIndex: choice, detail: commands.isEmpty ? [] : [commandLine(commands)],
+      keyHints: "Enter: apply  /: search  Esc: close", detailRows: 1, minimumWidth: 44)
   }
 }
 

@@ -3,7 +3,7 @@ internal import Simulation
 
 /// The window that compares the current branch, on the left, with another branch.
 struct BranchComparisonWindow: Window {
-  var other: Int
+  var otherBranch: Int
   /// How many steps after their fork the branches are compared; nil compares their ends.
   var steps: Int?
   var scroll: Int = 0
@@ -15,12 +15,16 @@ struct BranchComparisonWindow: Window {
   }
 
   mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool {
-    let (history, shown): (History, Comparison) = (context.history, comparison(in: context.history))
-    let ends = [shown.left, shown.right].map { history.branches[$0.branch].end - shown.parting }
+    let (history, current): (History, Comparison) = (
+      context.history, comparison(in: context.history)
+    )
+    let ends = [current.left, current.right].map {
+      history.branches[$0.branch].end - current.lastCommonStep
+    }
     let longest = ends.max() ?? 0
     switch key {
-    case .up: other = another(in: history, by: -1)
-    case .down, .character("j"): other = another(in: history, by: 1)
+    case .up: otherBranch = adjacentBranch(in: history, by: -1)
+    case .down, .character("j"): otherBranch = adjacentBranch(in: history, by: 1)
     case .left:
       let steps = steps ?? longest
       if steps == 0 { context.refuse("the two branches split at this step") }
@@ -34,9 +38,10 @@ struct BranchComparisonWindow: Window {
     case .pageUp: scroll = max(scroll - 5, 0)
     case .pageDown: scroll += 5
     case .enter:
-      let there = shown.right
+      let destination = current.right
       context.request(
-        .closeWindow, .time(.goTo(step: there.step, branch: history.branches[there.branch].name)))
+        .closeWindow,
+        .time(.goTo(step: destination.step, branch: history.branches[destination.branch].name)))
     default: return false
     }
     return true
@@ -50,28 +55,30 @@ struct BranchComparisonWindow: Window {
   mutating func refresh(from model: Model) -> Bool {
     let (history, scene): (History, Scene) = (model.history, Scene(model))
     guard history.branches.count > 1 else { return false }
-    if !history.branches.indices.contains(other) { other = 0 }
-    if other == history.branch { other = another(in: history, by: 1) }
-    let shown: Comparison = comparison(in: history)
-    cached = shown
-    if model.display.hasRoom {
+    if !history.branches.indices.contains(otherBranch) { otherBranch = 0 }
+    if otherBranch == history.branch { otherBranch = adjacentBranch(in: history, by: 1) }
+    let current: Comparison = comparison(in: history)
+    cached = current
+    if model.display.meetsMinimumSize {
       scroll = min(
-        scroll, BranchComparisonDrawing(scene: scene).mostScroll(shown, in: BodyLayout(scene).above)
+        scroll,
+        BranchComparisonDrawing(scene: scene).maxScrollOffset(
+          current, in: BodyLayout(scene).tabArea)
       )
     }
     return true
   }
 
   /// Returns the next or previous branch to compare with, skipping the current branch.
-  private func another(in history: History, by distance: Int) -> Int {
+  private func adjacentBranch(in history: History, by distance: Int) -> Int {
     let count: Int = history.branches.count
-    let next: Int = (other + distance + count) % count
+    let next: Int = (otherBranch + distance + count) % count
     return next == history.branch ? (next + distance + count) % count : next
   }
 
   private func comparison(in history: History) -> Comparison {
-    let wanted = Comparison.moments(history, branches: history.branch, other, after: steps)
-    if let cached, (cached.left, cached.right) == wanted { return cached }
-    return Comparison(history, wanted.left, wanted.right)
+    let moments = Comparison.moments(history, branches: history.branch, otherBranch, after: steps)
+    if let cached, (cached.left, cached.right) == moments { return cached }
+    return Comparison(history, moments.left, moments.right)
   }
 }

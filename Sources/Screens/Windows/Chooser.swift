@@ -11,20 +11,20 @@ struct Chooser {
 
   let title: String
   let lines: [Line]
-  let chosen: Int
+  let selectedIndex: Int
   /// The explanation of the selected item, which is wrapped to the window's width.
   let detail: [[Span]]
-  let keys: String
+  let keyHints: String
   /// The maximum number of rows for the explanation.
   var detailRows: Int = 5
   /// The window's minimum inner width, if the screen allows.
-  var leastWidth: Int = 64
+  var minimumWidth: Int = 64
   /// Whether the window uses the full height, so that it keeps its size while a search shortens the
   /// list.
   var fillsHeight: Bool = false
 
   /// The index in `lines` of the chosen item.
-  var selectedLine: Int? { lines.firstIndex { $0.choice == chosen } }
+  var selectedLine: Int? { lines.firstIndex { $0.choice == selectedIndex } }
 }
 
 /// The regions of a `Chooser`, shared by drawing and hit testing.
@@ -35,20 +35,22 @@ struct ChooserLayout {
   /// Centres the window in `region`, sized to fit its lines.
   init(_ chooser: Chooser, in region: Region) {
     let widest = chooser.lines.map(\.spans.columns).max() ?? 0
-    let inner = max(
-      min(max(widest, chooser.leastWidth, chooser.title.columns), region.columns - 4), 1)
+    let innerWidth = max(
+      min(max(widest, chooser.minimumWidth, chooser.title.columns), region.columns - 4), 1)
     // Reserve a fixed number of rows for the explanation, so that the layout does not jump as the
     // selection moves.
-    let said = min(chooser.detailRows, max(region.rows - 2, 0) * 2 / 5)
+    let detailRows = min(chooser.detailRows, max(region.rows - 2, 0) * 2 / 5)
     area = region.centred(
       Size(
-        columns: inner + 4, rows: chooser.fillsHeight ? region.rows : chooser.lines.count + said + 3
+        columns: innerWidth + 4,
+        rows: chooser.fillsHeight ? region.rows : chooser.lines.count + detailRows + 3
       ))
     let inside = area.inset(by: 1)
-    let (below, above) = inside.split(bottom: said)
+    let (below, above) = inside.split(bottom: detailRows)
     detail = below.inset(horizontally: 1)
     list = ListViewport(
-      above.split(bottom: said > 0 ? 1 : 0).rest.inset(horizontally: 1), count: chooser.lines.count,
+      above.split(bottom: detailRows > 0 ? 1 : 0).rest.inset(horizontally: 1),
+      count: chooser.lines.count,
       centring: chooser.selectedLine ?? 0)
   }
 }
@@ -64,17 +66,18 @@ protocol ListWindow: Window {
 extension ListWindow {
   func draw(_ buffer: inout CellBuffer, _ region: Region, _ scene: Scene) {
     let chooser: Chooser = chooser(in: scene)
-    let places: ChooserLayout = ChooserLayout(chooser, in: region)
-    let inside: Region = scene.drawFrame(&buffer, places.area, chooser.title, keys: chooser.keys)
-    scene.drawList(&buffer, places.list, selected: chooser.selectedLine) { chooser.lines[$0].spans }
-    if places.detail.rows > 0 {
-      scene.drawDetails(&buffer, chooser.detail, in: places.detail, of: inside)
+    let layout: ChooserLayout = ChooserLayout(chooser, in: region)
+    let inside: Region = scene.drawFrame(
+      &buffer, layout.area, chooser.title, keys: chooser.keyHints)
+    scene.drawList(&buffer, layout.list, selected: chooser.selectedLine) { chooser.lines[$0].spans }
+    if layout.detail.rows > 0 {
+      scene.drawDetails(&buffer, chooser.detail, in: layout.detail, of: inside)
     }
   }
 
   mutating func click(at position: Position, _ context: inout ActionContext) {
     let chooser: Chooser = chooser(in: context.scene)
-    let row: Int? = ChooserLayout(chooser, in: context.layout.above).list.index(at: position)
+    let row: Int? = ChooserLayout(chooser, in: context.layout.tabArea).list.index(at: position)
     if let row, let line = chooser.lines[row].choice { click(line: line, &context) }
   }
 

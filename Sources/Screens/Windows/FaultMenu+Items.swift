@@ -5,12 +5,12 @@ internal import Simulation
 /// The menu items for client faults, which do not count against f.
 extension FaultMenu {
   /// Returns the fault menu templates for one client.
-  static func kinds(for client: ClientID, in world: World) -> [FaultMenuTemplate] {
+  static func templates(for client: ClientID, in world: World) -> [FaultMenuTemplate] {
     let group = "Client \(client)"
     let backup =
       world.summaries.last { world.settings(of: $0.view).primary(of: $0.view) != $0.id }?.id
       ?? ReplicaID(0)
-    let misconducts: [(ClientFault, title: String, sentence: String)] = [
+    let faults: [(ClientFault, title: String, sentence: String)] = [
       (
         .onlyTo(backup), "sends to one backup only",
         "The client sends its requests only to this backup, which forwards them to the primary."
@@ -50,16 +50,16 @@ extension FaultMenu {
         "The client sends each write to all replicas as a READ, to have it executed without ordering."
       ),
     ]
-    return misconducts.filter { $0.0.obstacle(under: world.settings) == nil }.map { misconduct in
+    return faults.filter { $0.0.validationError(under: world.settings) == nil }.map { fault in
       FaultMenuTemplate(
-        group: group, word: misconduct.0.word, title: misconduct.title,
-        sentence: misconduct.sentence,
-        commands: { _, _ in [.misbehaveClient(client, misconduct.0)] },
-        isOn: { $1.misconduct(of: client)?.word == misconduct.0.word })
+        group: group, name: fault.0.keyword, title: fault.title,
+        explanation: fault.sentence,
+        commands: { _, _ in [.misbehaveClient(client, fault.0)] },
+        isOn: { $1.fault(of: client)?.keyword == fault.0.keyword })
     } + [
       FaultMenuTemplate(
-        group: group, word: "honest", title: "stops misbehaving",
-        sentence: "The client follows the protocol again.",
+        group: group, name: "honest", title: "stops misbehaving",
+        explanation: "The client follows the protocol again.",
         commands: { _, _ in [.honestClient(client)] })
     ]
   }
@@ -69,27 +69,29 @@ extension FaultMenu {
 extension FaultMenu {
   static func equivocation(_ countsCommands: Bool) -> FaultMenuTemplate {
     FaultMenuTemplate(
-      group: "Outgoing messages", word: "equivocate", title: "sends conflicting messages",
-      sentence:
+      group: "Outgoing messages", name: "equivocate", title: "sends conflicting messages",
+      explanation:
         "As primary, the replica proposes one request to half of the backups and another to the rest, "
         + "with the same sequence number. A backup colludes with an equivocating primary.",
       commands: { EquivocationPlan(for: $0, in: $1, isCounted: countsCommands, "").commands },
       isOn: { $1.equivocation(of: $0)?.shares.isEmpty == true })
   }
 
-  static let deceivingOne: FaultMenuTemplate =
+  static let deceiveOneBackup: FaultMenuTemplate =
     FaultMenuTemplate(
-      group: "Outgoing messages", word: "equivocate to one", title: "deceives one backup",
-      sentence:
+      group: "Outgoing messages", name: "equivocate to one", title: "deceives one backup",
+      explanation:
         "The last backup gets a different request for the same sequence number, and the primary then "
         + "goes silent. Press Tab to edit the recipients.",
-      commands: { [.equivocate($0, oneDeceived(by: $0, in: $1))] },
+      commands: { [.equivocate($0, equivocationAgainstLastBackup(by: $0, in: $1))] },
       isOn: { $1.equivocation(of: $0)?.shares.isEmpty == false },
-      delay: { replica, world in
+      delayReason: { replica, world in
         // The primary cannot invent requests, so it must wait until clients have sent both.
-        let asked = world.clients.compactMap { $0.outstanding.map { RequestName($0) } }
-        let missing = oneDeceived(by: replica, in: world).shares.map(\.request)
-          .filter { !asked.contains($0) }
+        let outstandingRequests = world.clients.compactMap {
+          $0.outstanding.map { RequestName($0) }
+        }
+        let missing = equivocationAgainstLastBackup(by: replica, in: world).shares.map(\.request)
+          .filter { !outstandingRequests.contains($0) }
         guard !missing.isEmpty else { return nil }
         let names = missing.map(\.description).joined(separator: " and ")
         return "\(replica) needs \(names) first (press n to send the next request)"
@@ -100,7 +102,9 @@ extension FaultMenu {
   ///
   /// It uses the outstanding or next request of each of the first two clients, or two consecutive
   /// requests if there is only one client.
-  private static func oneDeceived(by primary: ReplicaID, in world: World) -> Equivocation {
+  private static func equivocationAgainstLastBackup(by primary: ReplicaID, in world: World)
+    -> Equivocation
+  {
     let backups = world.members.replicas.filter { $0 != primary }
     let clients = world.clients.prefix(2)
     var requests = clients.map { client in
@@ -119,23 +123,23 @@ extension FaultMenu {
 
 /// The reconfiguration items, offered if there are spare replicas.
 extension FaultMenu {
-  static func memberKinds(in world: World) -> [FaultMenuTemplate] {
+  static func reconfigurationTemplates(in world: World) -> [FaultMenuTemplate] {
     guard let administrator = world.administrator else { return [] }
     return [
       FaultMenuTemplate(
-        group: "Reconfiguration", word: "members", title: "joins or leaves the cluster",
-        sentence:
+        group: "Reconfiguration", name: "members", title: "joins or leaves the cluster",
+        explanation:
           "The administrator requests the change. It takes effect at all replicas after the next checkpoint.",
         commands: { [.request(administrator, .members($1.change(of: $0)))] },
-        delay: { $1.numbers(after: $1.change(of: $0)) }),
+        delayReason: { $1.describeEffect(of: $1.change(of: $0)) }),
       FaultMenuTemplate(
-        group: "Reconfiguration", word: "replace", title: "swaps a member for a spare",
-        sentence: "One replica leaves and another joins, so the cluster keeps its size.",
+        group: "Reconfiguration", name: "replace", title: "swaps a member for a spare",
+        explanation: "One replica leaves and another joins, so the cluster keeps its size.",
         commands: {
           [.request(administrator, .members($1.replacement(of: $0) ?? $1.change(of: $0)))]
         },
-        delay: { replica, world in
-          world.replacement(of: replica).map { world.numbers(after: $0) }
+        delayReason: { replica, world in
+          world.replacement(of: replica).map { world.describeEffect(of: $0) }
         }),
     ]
   }
@@ -151,36 +155,37 @@ extension FaultMenu {
       Array(others.dropFirst((others.count - 1) / 2).prefix((others.count - 1) / 2))
     },
     FaultMenuTemplate(
-      group: "Whole network", word: "heal", title: "restores every link",
-      sentence: "Every link works normally again, and messages that were held back are released.",
+      group: "Whole network", name: "heal", title: "restores every link",
+      explanation:
+        "Every link works normally again, and messages that were held back are released.",
       commands: { _, _ in [.heal(nil)] }),
   ]
 
   /// Returns a template that partitions the selected replica and `sameSide` from the rest, with
   /// half of the clients on each side.
   private static func partition(
-    _ word: String, _ title: String, _ friends: @escaping @Sendable ([ReplicaID]) -> [ReplicaID]
+    _ word: String, _ title: String, _ sameSide: @escaping @Sendable ([ReplicaID]) -> [ReplicaID]
   ) -> FaultMenuTemplate {
     @Sendable func groups(_ replica: ReplicaID, _ world: World) -> [[Principal]] {
       let ids = world.machines
       // List the other replicas starting after the selected one, so that the split depends on the
       // selection.
       let others = ids.dropFirst(replica.index + 1) + ids.prefix(replica.index)
-      let near = ([replica] + friends(Array(others))).sorted()
+      let selectedSide = ([replica] + sameSide(Array(others))).sorted()
       let clients = world.clients.map { Principal.client($0.id) }
       let half = (clients.count + 1) / 2
       return [
-        near.map(Principal.replica) + clients.prefix(half),
-        ids.filter { !near.contains($0) }.map(Principal.replica) + clients.dropFirst(half),
+        selectedSide.map(Principal.replica) + clients.prefix(half),
+        ids.filter { !selectedSide.contains($0) }.map(Principal.replica) + clients.dropFirst(half),
       ]
     }
     return FaultMenuTemplate(
-      group: "Whole network", word: word, title: title,
-      sentence:
+      group: "Whole network", name: word, title: title,
+      explanation:
         "No messages pass between the two sides until the links are healed. Each side still works internally.",
       commands: { [.partition(groups($0, $1))] },
       isOn: { replica, world in
-        Set(NetworkSummary(world).groups.map { Set($0.map(\.name)) })
+        Set(NetworkSummary(world).groups.map { Set($0.map(\.principal)) })
           == Set(groups(replica, world).map { Set($0) })
       })
   }
@@ -190,18 +195,18 @@ extension FaultMenu {
 extension FaultMenu {
   static let timers = [
     FaultMenuTemplate(
-      group: "Running view-change timers", word: "tie", title: "all expire together",
-      sentence:
+      group: "Running view-change timers", name: "tie", title: "all expire together",
+      explanation:
         "All running timers expire when the last one is due, so their replicas send VIEW-CHANGE at the same time.",
       commands: { _, _ in [.spreadTimers(by: .seconds(0))] },
       isOn: { $1.areTimersSpread(by: .seconds(0)) }),
     FaultMenuTemplate(
-      group: "Running view-change timers", word: "spread",
+      group: "Running view-change timers", name: "spread",
       title: "expire one after another",
-      sentence:
+      explanation:
         "The timers are delayed to expire in replica order, 300 ms apart. "
         + "After f + 1 VIEW-CHANGEs, the other replicas join (section 4.5.2).",
-      commands: { _, _ in [.spreadTimers(by: World.ordinarySpread)] },
-      isOn: { $1.areTimersSpread(by: World.ordinarySpread) }),
+      commands: { _, _ in [.spreadTimers(by: World.defaultTimerGap)] },
+      isOn: { $1.areTimersSpread(by: World.defaultTimerGap) }),
   ]
 }

@@ -36,15 +36,16 @@ struct FaultWindow: ListWindow {
       context.request(
         .open(RecipientsWindow(kind, reaching: context.cursor.replica, in: context.world)))
     } else {
-      context.request(.applyAndClose(items[choice].commands, explanation: items[choice].delay))
+      context.request(
+        .applyAndClose(items[choice].commands, explanation: items[choice].delayReason))
     }
     return true
   }
 
   func chooser(in scene: Scene) -> Chooser {
     let items = items(in: scene)
-    let chosen = min(max(choice, 0), max(items.count - 1, 0))
-    let wordWidth = (items.map(\.word.columns).max() ?? 0) + 2
+    let selectedIndex = min(max(choice, 0), max(items.count - 1, 0))
+    let wordWidth = (items.map(\.name.columns).max() ?? 0) + 2
     var lines: [Chooser.Line] = []
     var group: String?
     for (index, item) in items.enumerated() {
@@ -57,25 +58,25 @@ struct FaultWindow: ListWindow {
     return Chooser(
       title: "Faults for \(scene.replica)"
         + (filter.isEmpty ? " (type to search)" : filter.suffix(scene.glyphs)), lines: lines,
-      chosen: chosen,
-      detail: items.indices.contains(chosen)
-        ? detail(items[chosen], in: scene) : [[Span(filter.noMatch)]],
-      keys: "Enter: apply  Tab: edit  0-9: replica  Esc: close", fillsHeight: true)
+      selectedIndex: selectedIndex,
+      detail: items.indices.contains(selectedIndex)
+        ? detail(items[selectedIndex], in: scene) : [[Span(filter.noMatchMessage)]],
+      keyHints: "Enter: apply  Tab: edit  0-9: replica  Esc: close", fillsHeight: true)
   }
 
   private func line(_ item: FaultMenuItem, _ wordWidth: Int, in scene: Scene) -> [Span] {
-    let word = item.word.left(wordWidth)
+    let word = item.name.leftAligned(wordWidth)
     if item.isOn {
       let mark = Span("\(text(scene.glyphs.received)) ", .fault)
       return [mark, Span(word, .fault), Span(item.title + " (active)", .fault)]
     }
-    if item.obstacle == nil, item.delay != nil {
+    if item.unavailableReason == nil, item.delayReason != nil {
       return [
         Span("\(text(scene.glyphs.kept)) ", .quiet), Span(word, Style(.key)),
         Span(item.title + " (starts later)", .quiet),
       ]
     }
-    guard let obstacle = item.obstacle else {
+    guard let obstacle = item.unavailableReason else {
       return [Span("  "), Span(word, Style(.key)), Span(item.title)]
     }
     return [
@@ -86,13 +87,13 @@ struct FaultWindow: ListWindow {
 
   private func detail(_ item: FaultMenuItem, in scene: Scene) -> [[Span]] {
     var lines = [commandLine(item.commands)]
-    if let obstacle = item.obstacle, !item.isOn {
+    if let obstacle = item.unavailableReason, !item.isOn {
       lines.append([Span(scene.keys.translated("unavailable: \(obstacle.description)"), .fault)])
     }
-    if item.obstacle == nil, let delay = item.delay {
+    if item.unavailableReason == nil, let delay = item.delayReason {
       lines.append([Span(scene.keys.translated("starts later: \(delay)"), .fault)])
     }
-    lines.append([Span(item.sentence)])
+    lines.append([Span(item.explanation)])
     return lines
   }
 }

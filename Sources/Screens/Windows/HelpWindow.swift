@@ -23,7 +23,7 @@ struct HelpWindow: ScrollingWindow {
 
   mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool {
     guard filter.isEmpty, key == .tab || key == .backTab else { return scroll(with: key, context) }
-    let starts: [Int] = HelpDrawing(scene: context.scene).helpStarts
+    let starts: [Int] = HelpDrawing(scene: context.scene).chapterStartRows
     scroll = (key == .tab ? starts.first { $0 > scroll } : starts.last { $0 < scroll }) ?? 0
     return true
   }
@@ -41,11 +41,12 @@ struct HelpDrawing: Drawing {
   /// Returns the help lines that match the filter, starting with the current tab's keys.
   func helpLines(width: Int, _ filter: TypedFilter = TypedFilter()) -> [[Span]] {
     let chapters: [[[Span]]] = helpChapters(width: width, filter)
-    return chapters.isEmpty ? [[Span(filter.noMatch)]] : Array(chapters.joined(separator: [[]]))
+    return chapters.isEmpty
+      ? [[Span(filter.noMatchMessage)]] : Array(chapters.joined(separator: [[]]))
   }
 
   /// The rows at which the chapters begin.
-  var helpStarts: [Int] {
+  var chapterStartRows: [Int] {
     let width: Int = Self.helpWidth(
       Region(size: display.size.isEmpty ? Size(columns: 80, rows: 24) : display.size))
     var (row, starts) = (0, [Int]())
@@ -58,22 +59,24 @@ struct HelpDrawing: Drawing {
 
   /// The row at which the legend begins.
   var legendStart: Int {
-    let starts = helpStarts
+    let starts = chapterStartRows
     return starts[starts.count - legend.count - 2]
   }
 
   private func helpChapters(width: Int, _ filter: TypedFilter = TypedFilter()) -> [[[Span]]] {
     let labels = scene.keys.table.map { scene.ascii($0.label).columns }
     let keyWidth = (labels.max() ?? 0) + 2
-    let here = KeyBinding.Group.allCases.filter { $0.tab == scene.tab }
-    let groups = here + KeyBinding.Group.allCases.filter { $0.tab != scene.tab }
+    let currentTabGroups = KeyBinding.Group.allCases.filter { $0.tab == scene.tab }
+    let groups = currentTabGroups + KeyBinding.Group.allCases.filter { $0.tab != scene.tab }
     var chapters = groups.compactMap { keyChapter($0, width: width, keyWidth, filter) }
-    let columns: [Span] = [Span("Key".left(keyWidth) + "Action", .quiet)]
+    let columns: [Span] = [Span("Key".leftAligned(keyWidth) + "Action", .quiet)]
     if !chapters.isEmpty {
       chapters[0].insert(
         contentsOf: appending(Span("Equivalent command", .quiet), to: [columns], width), at: 0)
     }
-    let devices: [LegendChapter] = [("Mouse", mouse), ("Presentation remote", remote)].map {
+    let devices: [LegendChapter] = [
+      ("Mouse", mouseHelp), ("Presentation remote", presentationRemoteHelp),
+    ].map {
       title, lines in
       LegendChapter(title: title, lines: lines.map { (Span($0.0, Style(.key)), $0.1) })
     }
@@ -108,7 +111,7 @@ struct HelpDrawing: Drawing {
     var rows: [[Span]] = rows
     if (rows.last?.columns ?? width) + 2 + span.columns > width { rows.append([]) }
     let last: Int = rows.count - 1
-    let gap: Span = Span("".left(width - rows[last].columns - span.columns))
+    let gap: Span = Span("".leftAligned(width - rows[last].columns - span.columns))
     rows[last].append(contentsOf: [gap, span])
     return rows
   }
@@ -121,11 +124,12 @@ struct HelpDrawing: Drawing {
   ) -> [[Span]] {
     meaning.wrapped(width: max(width - keyWidth, 10)).enumerated().map { row, text in
       row == 0
-        ? [mark, Span("".left(keyWidth - mark.columns))] + text : [Span("".left(keyWidth))] + text
+        ? [mark, Span("".leftAligned(keyWidth - mark.columns))] + text
+        : [Span("".leftAligned(keyWidth))] + text
     }
   }
 
-  private var mouse: [(String, String)] {
+  private var mouseHelp: [(String, String)] {
     [
       (
         "click",
@@ -141,7 +145,7 @@ struct HelpDrawing: Drawing {
     ]
   }
 
-  private var remote: [(String, String)] {
+  private var presentationRemoteHelp: [(String, String)] {
     let lines: [(key: Key?, name: String, meaning: String)] = [
       (nil, "PgDn", "Step forward one event, or go to the lesson's next stop"),
       (nil, "PgUp", "Step back one event, or go to the lesson's previous stop"),
@@ -152,6 +156,8 @@ struct HelpDrawing: Drawing {
       ),
     ]
     // Omit keys that the user has rebound; the key chapters list their new meaning.
-    return lines.filter { $0.key.map(scene.keys.standard) == $0.key }.map { ($0.name, $0.meaning) }
+    return lines.filter { $0.key.map(scene.keys.defaultKey) == $0.key }.map {
+      ($0.name, $0.meaning)
+    }
   }
 }

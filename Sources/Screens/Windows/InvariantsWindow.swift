@@ -12,10 +12,10 @@ struct InvariantsWindow: ListWindow {
   mutating func click(line: Int, _ context: inout ActionContext) { choice = line }
 
   mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool {
-    let all: [Invariant] = context.world.invariants
-    guard key == .left || key == .enter else { return move(key, among: all.count) }
-    let invariant: Invariant = all[min(choice, all.count - 1)]
-    if let first = first(invariant, in: context.scene) {
+    let invariants: [Invariant] = context.world.invariants
+    guard key == .left || key == .enter else { return move(key, among: invariants.count) }
+    let invariant: Invariant = invariants[min(choice, invariants.count - 1)]
+    if let first = firstViolation(invariant, in: context.scene) {
       context.request(.time(.goTo(step: first.step, branch: nil)))
     } else {
       context.notice = Notice("\(invariant.name) has not been violated up to this step")
@@ -24,34 +24,36 @@ struct InvariantsWindow: ListWindow {
   }
 
   func chooser(in scene: Scene) -> Chooser {
-    let all = scene.world.invariants
-    let chosen = all[min(max(choice, 0), all.count - 1)]
-    let width = (all.map(\.name.columns).max() ?? 0) + 2
-    let lines = all.enumerated().map { place, invariant in
-      let told = standing(of: invariant, in: scene)
+    let invariants = scene.world.invariants
+    let selected = invariants[min(max(choice, 0), invariants.count - 1)]
+    let width = (invariants.map(\.name.columns).max() ?? 0) + 2
+    let lines = invariants.enumerated().map { index, invariant in
+      let invariantStatus = status(of: invariant, in: scene)
       return Chooser.Line(
         spans: [
           Span(
-            text(told.isViolated ? scene.glyphs.refused : scene.glyphs.done) + " ",
-            told.isViolated ? .fault : .done),
-          Span(invariant.name.left(width), Style(.key)),
-          Span(told.text, told.isViolated ? .fault : .plain),
-        ], choice: place)
+            text(invariantStatus.isViolated ? scene.glyphs.refused : scene.glyphs.done) + " ",
+            invariantStatus.isViolated ? .fault : .done),
+          Span(invariant.name.leftAligned(width), Style(.key)),
+          Span(invariantStatus.text, invariantStatus.isViolated ? .fault : .plain),
+        ], choice: index)
     }
     return Chooser(
       title: "Invariants", lines: lines,
-      chosen: min(max(choice, 0), all.count - 1),
-      detail: [[Span(scene.cluster.counted(chosen.sentence))]]
-        + (first(chosen, in: scene).map { [[Span(scene.formatter.sentence($0.violation), .fault)]] }
+      selectedIndex: min(max(choice, 0), invariants.count - 1),
+      detail: [[Span(scene.cluster.replacingFormulas(in: selected.statement))]]
+        + (firstViolation(selected, in: scene).map {
+          [[Span(scene.formatter.sentence($0.violation), .fault)]]
+        }
           ?? []),
-      keys: "←: go to the first violation  Esc: close")
+      keyHints: "←: go to the first violation  Esc: close")
   }
 
   /// Describes an invariant's status, such as `holds` or `violated at step 41, at R0, R3`.
-  private func standing(of invariant: Invariant, in scene: Scene) -> (
+  private func status(of invariant: Invariant, in scene: Scene) -> (
     text: String, isViolated: Bool
   ) {
-    if let first = first(invariant, in: scene) {
+    if let first = firstViolation(invariant, in: scene) {
       let witnesses = Set(first.violation.witnesses.map(\.replica)).sorted()
         .map(\.description).joined(separator: ", ")
       return (
@@ -68,10 +70,12 @@ struct InvariantsWindow: ListWindow {
   }
 
   /// Returns the invariant's first violation in the part of the history scanned so far.
-  private func first(_ invariant: Invariant, in scene: Scene) -> (step: Int, violation: Violation)?
-  {
+  private func firstViolation(_ invariant: Invariant, in scene: Scene) -> (
+    step: Int, violation: Violation
+  )? {
     for traceEvent in scene.lookups.violations.past(of: scene.history) {
-      if case .violation(let violation) = traceEvent.kind.ofEither, violation.invariant == invariant
+      if case .violation(let violation) = traceEvent.kind.unwrappingTwin,
+        violation.invariant == invariant
       {
         return (traceEvent.step, violation)
       }
@@ -82,7 +86,7 @@ struct InvariantsWindow: ListWindow {
   /// Returns one plain-mode line per invariant, with its status and definition.
   func invariantLines(in scene: Scene) -> [String] {
     scene.world.invariants.map {
-      "\($0.name), \(standing(of: $0, in: scene).text): \(scene.cluster.counted($0.sentence))"
+      "\($0.name), \(status(of: $0, in: scene).text): \(scene.cluster.replacingFormulas(in: $0.statement))"
     }
   }
 }

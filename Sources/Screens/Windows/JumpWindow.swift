@@ -6,7 +6,7 @@ internal import Simulation
 enum JumpWindowItem: Hashable {
   /// A stop of the lesson, counted from zero.
   case stop(Int)
-  case landmark(NavigationTarget)
+  case target(NavigationTarget)
   /// A step at which a breakpoint's condition becomes true.
   case breakpoint(Condition)
 }
@@ -19,105 +19,108 @@ struct JumpWindow: ListWindow {
 
   /// Returns the lesson's stops, the general navigation targets, a target for the selected replica,
   /// and the breakpoints.
-  private func places(in scene: Scene) -> [JumpWindowItem] {
-    let landmarks = NavigationTarget.general + [.at(scene.replica)]
-    let stops = (0..<(scene.lesson?.total ?? 0)).map(JumpWindowItem.stop)
-    return stops + landmarks.map(JumpWindowItem.landmark)
+  private func items(in scene: Scene) -> [JumpWindowItem] {
+    let targets = NavigationTarget.withoutArguments + [.at(scene.replica)]
+    let stops = (0..<(scene.lesson?.stopCount ?? 0)).map(JumpWindowItem.stop)
+    return stops + targets.map(JumpWindowItem.target)
       + scene.history.breakpoints.map(JumpWindowItem.breakpoint)
   }
 
   mutating func click(line: Int, _ context: inout ActionContext) { choice = line }
 
   mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool {
-    let (places, history): ([JumpWindowItem], History) = (
-      places(in: context.scene), context.history
+    let (items, history): ([JumpWindowItem], History) = (
+      items(in: context.scene), context.history
     )
-    choice = min(choice, places.count - 1)
-    guard [.left, .right, .enter].contains(key) else { return move(key, among: places.count) }
-    switch places[choice] {
+    choice = min(choice, items.count - 1)
+    guard [.left, .right, .enter].contains(key) else { return move(key, among: items.count) }
+    switch items[choice] {
     case .stop where key == .left: context.request(.previousStop)
     case .stop(let stop): context.request(.closeWindow, .goToStop(stop))
-    case .landmark(let landmark):
-      context.request(.action(key == .left ? .previous(landmark) : .next(landmark)))
+    case .target(let target):
+      context.request(.action(key == .left ? .previous(target) : .next(target)))
     case .breakpoint(let condition) where key == .left:
       context.request(.work(PendingWork(.backUntil(condition), in: history)))
     case .breakpoint:
-      let way: ResumableOperation = ResumableOperation(from: history, toOneOf: history.breakpoints)
-      context.request(.work(PendingWork(.breakpoint, way, in: history)))
+      let operation: ResumableOperation = ResumableOperation(
+        from: history, toOneOf: history.breakpoints)
+      context.request(.work(PendingWork(.breakpoint, operation, in: history)))
     }
     return true
   }
 
   func chooser(in scene: Scene) -> Chooser {
-    let places = places(in: scene)
-    let stopCount = scene.lesson?.total ?? 0
-    let chosen = min(max(choice, 0), places.count - 1)
+    let items = items(in: scene)
+    let stopCount = scene.lesson?.stopCount ?? 0
+    let selectedIndex = min(max(choice, 0), items.count - 1)
     let counts = scene.history.count(
-      places.compactMap { if case .landmark(let landmark) = $0 { landmark } else { nil } })
-    let width = (places.dropFirst(stopCount).map { title($0).columns }.max() ?? 0) + 2
+      items.compactMap { if case .target(let target) = $0 { target } else { nil } })
+    let width = (items.dropFirst(stopCount).map { title($0).columns }.max() ?? 0) + 2
     var lines: [Chooser.Line] = []
     if let lesson = scene.lesson {
-      let passed = lesson.lastPassed(in: scene.history)
+      let currentStop = lesson.lastPassedStop(in: scene.history)
       for stop in 0..<stopCount {
-        let mark = stop == passed ? text(scene.glyphs.here) : " "
+        let mark = stop == currentStop ? text(scene.glyphs.currentPosition) : " "
         lines.append(
           .init(
             spans: [
-              Span("\(mark) \(stop + 1) ".left(5), Style(.key)),
+              Span("\(mark) \(stop + 1) ".leftAligned(5), Style(.key)),
               Span(lesson.narrations[stop].prefix(columns: 58)),
             ], choice: stop))
       }
     }
     lines.append(
       Chooser.Line(
-        spans: [Span("".left(width) + "before  after", .label)], choice: nil))
-    for (place, index) in zip(places, places.indices).dropFirst(stopCount) {
-      var spans = [Span(title(place).left(width), Style(.key))]
-      if case .landmark = place {
+        spans: [Span("".leftAligned(width) + "before  after", .label)], choice: nil))
+    for (item, index) in zip(items, items.indices).dropFirst(stopCount) {
+      var spans = [Span(title(item).leftAligned(width), Style(.key))]
+      if case .target = item {
         let (behind, ahead) = counts[index - stopCount]
-        spans += [count(behind, 6, in: scene), Span(" "), count(ahead, 6, in: scene)]
+        spans += [countLabel(behind, 6, in: scene), Span(" "), countLabel(ahead, 6, in: scene)]
       } else {
         spans.append(Span("breakpoint", .quiet))
       }
       lines.append(.init(spans: spans, choice: index))
     }
     return Chooser(
-      title: "Jump to", lines: lines, chosen: chosen, detail: detail(places[chosen], in: scene),
-      keys: "→: next  ←: previous  Esc: close")
+      title: "Jump to", lines: lines, selectedIndex: selectedIndex,
+      detail: detail(items[selectedIndex], in: scene),
+      keyHints: "→: next  ←: previous  Esc: close")
   }
 
-  private func count(_ number: Int, _ width: Int, in scene: Scene) -> Span {
+  private func countLabel(_ number: Int, _ width: Int, in scene: Scene) -> Span {
     number == 0
-      ? Span(text(scene.glyphs.empty).right(width), .quiet) : Span("\(number)".right(width))
+      ? Span(text(scene.glyphs.empty).rightAligned(width), .quiet)
+      : Span("\(number)".rightAligned(width))
   }
 
-  private func title(_ place: JumpWindowItem) -> String {
-    switch place {
+  private func title(_ item: JumpWindowItem) -> String {
+    switch item {
     case .stop(let stop): "stop \(stop + 1)"
-    case .landmark(let landmark): landmark.text
+    case .target(let target): target.text
     case .breakpoint(let condition): condition.text
     }
   }
 
-  private func detail(_ place: JumpWindowItem, in scene: Scene) -> [[Span]] {
+  private func detail(_ item: JumpWindowItem, in scene: Scene) -> [[Span]] {
     let command: String
-    switch place {
+    switch item {
     case .stop(let stop):
       return [
         [Span("Press Enter to go to this stop of the lesson.", .label)],
         [Span(scene.lesson?.narrations[stop] ?? "")],
       ]
-    case .landmark(let landmark): command = ":next \(landmark.text) or :back \(landmark.text)"
+    case .target(let target): command = ":next \(target.text) or :back \(target.text)"
     case .breakpoint(let condition): command = ":back until \(condition.text)"
     }
-    return [[Span(command, .label)], [Span(sentence(place))]]
+    return [[Span(command, .label)], [Span(explanation(item))]]
   }
 
-  private func sentence(_ place: JumpWindowItem) -> String {
-    guard case .landmark(let landmark) = place else {
+  private func explanation(_ item: JumpWindowItem) -> String {
+    guard case .target(let target) = item else {
       return "The condition becomes true. Runs also stop there, in either direction."
     }
-    return switch landmark {
+    return switch target {
     case .phase:
       "A sequence number reaches a new phase at any replica, or a client accepts a result."
     case .event:

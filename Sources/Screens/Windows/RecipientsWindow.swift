@@ -7,12 +7,12 @@ internal import Simulation
 struct RecipientsWindow: ListWindow {
   let kind: Message.Kind
   let candidates: [ReplicaID]
-  private(set) var reached: Set<ReplicaID>
+  private(set) var selectedRecipients: Set<ReplicaID>
   /// The index of the selected line: a replica, or the final Apply line.
   var choice: Int
 
   init(_ kind: Message.Kind, reaching replica: ReplicaID, in world: World) {
-    (self.kind, candidates, reached, choice) = (
+    (self.kind, candidates, selectedRecipients, choice) = (
       kind, world.machines, [replica], world.machines.count
     )
   }
@@ -31,7 +31,9 @@ struct RecipientsWindow: ListWindow {
 
   /// Toggles the replica on the clicked line, or applies the selection.
   mutating func click(line: Int, _ context: inout ActionContext) {
-    if line < candidates.count { return reached.formSymmetricDifference([candidates[line]]) }
+    if line < candidates.count {
+      return selectedRecipients.formSymmetricDifference([candidates[line]])
+    }
     // A click on the Apply line acts like pressing Enter on the currently selected line.
     guard line == choice else { return click(line: choice, &context) }
     let commands: [Command] = commands(in: context.world)
@@ -44,8 +46,8 @@ struct RecipientsWindow: ListWindow {
   /// Returns commands that block this message type to the unselected replicas and drop the copies
   /// already in flight to them.
   func commands(in world: World) -> [Command] {
-    let filter: MessageFilter = MessageFilter(kind, views: view(in: world).map { $0...$0 })
-    let patterns: [LinkPattern] = candidates.filter { !reached.contains($0) }.map {
+    let filter: MessageFilter = MessageFilter(kind, views: affectedView(in: world).map { $0...$0 })
+    let patterns: [LinkPattern] = candidates.filter { !selectedRecipients.contains($0) }.map {
       LinkPattern(from: nil, to: .replica($0), only: filter)
     }
     return patterns.map(Command.cut)
@@ -54,13 +56,13 @@ struct RecipientsWindow: ListWindow {
 
   /// Returns the view to which the fault is limited, so that a later view can recover; nil if the
   /// messages carry no view.
-  private func view(in world: World) -> View? {
+  private func affectedView(in world: World) -> View? {
     guard kind != .request, kind != .checkpoint, !world.settings.protocol.hasBallots else {
       return nil
     }
-    let (asked, entered): (View, View?) = world.highestViews
-    return kind.role(in: world.settings.protocol) == .elect && entered == asked
-      && !isInFlight(for: asked, in: world) ? asked.next : asked
+    let (highestRequested, highestEntered): (View, View?) = world.highestViews
+    return kind.role(in: world.settings.protocol) == .elect && highestEntered == highestRequested
+      && !isInFlight(for: highestRequested, in: world) ? highestRequested.next : highestRequested
   }
 
   private func isInFlight(for view: View, in world: World) -> Bool {
@@ -70,9 +72,9 @@ struct RecipientsWindow: ListWindow {
   func chooser(in scene: Scene) -> Chooser {
     let lines: [[Span]] =
       candidates.map { id in
-        let isReached: Bool = reached.contains(id)
+        let isReached: Bool = selectedRecipients.contains(id)
         return [
-          Span("\(id)".left(5), Style(.key)),
+          Span("\(id)".leftAligned(5), Style(.key)),
           isReached
             ? Span("\(text(scene.glyphs.done)) gets them", .done)
             : Span("\(text(scene.glyphs.delivery.lost)) gets none", .quiet),
@@ -81,8 +83,8 @@ struct RecipientsWindow: ListWindow {
     return Chooser(
       title: "Which replicas get \(kind.plural)?",
       lines: lines.indices.map { Chooser.Line(spans: lines[$0], choice: $0) },
-      chosen: choice, detail: [commandLine(commands(in: scene.world))],
-      keys:
+      selectedIndex: choice, detail: [commandLine(commands(in: scene.world))],
+      keyHints:
         "0-9: switch a replica  Enter: \(choice < candidates.count ? "switch" : "apply")  Esc: close",
       detailRows: 2)
   }

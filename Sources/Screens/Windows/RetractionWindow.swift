@@ -11,7 +11,7 @@ struct RetractionWindow: ListWindow {
 
   var search: TypedFilter? { filter }
 
-  private var shown: [PastFault] {
+  private var matchingFaults: [PastFault] {
     filter.ranked(faults, name: \.commands.summary) { "step \($0.step)" }
   }
 
@@ -21,39 +21,41 @@ struct RetractionWindow: ListWindow {
   }
 
   mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool {
-    if move(key, among: shown.count) { return true }
+    if move(key, among: matchingFaults.count) { return true }
     guard key == .enter || context.scene.keys.action(for: key) == .retract else { return false }
-    if shown.indices.contains(choice) {
-      context.request(.search(.retract(step: shown[choice].step)))
+    if matchingFaults.indices.contains(choice) {
+      context.request(.search(.retract(step: matchingFaults[choice].step)))
     }
     return true
   }
 
   func chooser(in scene: Scene) -> Chooser {
-    let shown: [PastFault] = shown
+    let matchingFaults: [PastFault] = matchingFaults
     let width: Int = "step \(faults[0].step)  ".columns
     let detail: [[Span]] =
-      shown.indices.contains(choice)
+      matchingFaults.indices.contains(choice)
       ? [
         [
           Span(": ", .label),
-          Span(SearchCommand.retract(step: shown[choice].step).text, Style(.key)),
+          Span(SearchCommand.retract(step: matchingFaults[choice].step).text, Style(.key)),
         ],
         [
           Span(
             "The run is replayed without this fault on a new branch. The other commands are given at the same times."
           )
         ],
-      ] : [[Span(filter.noMatch)]]
+      ] : [[Span(filter.noMatchMessage)]]
     return Chooser(
       title: "Take back a fault" + (filter.isEmpty ? "" : filter.suffix(scene.glyphs)),
-      lines: shown.enumerated().map {
+      lines: matchingFaults.enumerated().map {
         Chooser.Line(
           spans: [
-            Span("step \($1.step)".left(width), .label), Span($1.commands.summary, Style(.key)),
+            Span("step \($1.step)".leftAligned(width), .label),
+            Span($1.commands.summary, Style(.key)),
           ],
           choice: $0)
-      }, chosen: choice, detail: detail, keys: "type to search  Enter: take back  Esc: close",
+      }, selectedIndex: choice, detail: detail,
+      keyHints: "type to search  Enter: take back  Esc: close",
       detailRows: 3)
   }
 }

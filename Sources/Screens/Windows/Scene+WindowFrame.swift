@@ -13,9 +13,9 @@ extension Scene {
     let inside = buffer.box(
       area, title: [Span(" \(title) ", Style(.focus))], lines: glyphs.heavy, style: Style(.focus),
       ellipsis: glyphs.ellipsis)
-    let room = area.columns - 8 - title.columns
-    if let mark = rulesOffMarks.first(where: { $0.columns <= room }) {
-      buffer.put([Span(mark, Style(.alarm))], endingAt: area.endX - 2, y: area.y)
+    let availableWidth = area.columns - 8 - title.columns
+    if let mark = disabledRulesWarnings.first(where: { $0.columns <= availableWidth }) {
+      buffer.put([Span(mark, Style(.alert))], endingAt: area.endX - 2, y: area.y)
     }
     buffer.put(
       [Span(" \(ascii(preferences.keys.translated(keys))) ", .label)], endingAt: area.endX - 2,
@@ -26,10 +26,10 @@ extension Scene {
 
   /// Wordings of the warning that protocol rules are disabled, longest first; empty if none is
   /// disabled.
-  var rulesOffMarks: [String] {
-    let off = settings.takenAway
-    guard let first = off.first else { return [] }
-    return off.count == 1
-      ? [" RULE OFF: \(first.name) ", " RULE OFF "] : [" \(off.count) RULES OFF "]
+  var disabledRulesWarnings: [String] {
+    let disabledRules = settings.rulesDisabledByUser
+    guard let first = disabledRules.first else { return [] }
+    return disabledRules.count == 1
+      ? [" RULE OFF: \(first.name) ", " RULE OFF "] : [" \(disabledRules.count) RULES OFF "]
   }
 }

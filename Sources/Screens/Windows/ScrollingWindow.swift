@@ -15,12 +15,12 @@ extension ScrollingWindow {
   var keyHints: String { "" }
 
   func draw(_ buffer: inout CellBuffer, _ region: Region, _ scene: Scene) {
-    let (area, wrapped, most) = windowLayout(region, lines(for: region, scene))
-    let more: String = scroll < most ? "\(text(scene.glyphs.arrowDown)) more  " : ""
+    let (area, wrapped, maxScroll) = windowLayout(region, lines(for: region, scene))
+    let moreIndicator: String = scroll < maxScroll ? "\(text(scene.glyphs.arrowDown)) more  " : ""
     let inside: Region = scene.drawFrame(
-      &buffer, area, title(in: scene), keys: "\(more)\(keyHints)Esc: close")
+      &buffer, area, title(in: scene), keys: "\(moreIndicator)\(keyHints)Esc: close")
     scene.put(
-      &buffer, Array(wrapped.dropFirst(min(scroll, most))), in: inside.inset(horizontally: 1))
+      &buffer, Array(wrapped.dropFirst(min(scroll, maxScroll))), in: inside.inset(horizontally: 1))
   }
 
   mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool {
@@ -36,19 +36,19 @@ extension ScrollingWindow {
       .up: -1, .down: 1, .character("j"): 1, .pageUp: -10, .pageDown: 10, .home: -10_000,
     ]
     guard let rows = distances[key], abs(rows) == 1 || !isAboutStep else { return false }
-    let region: Region = context.layout.above
-    let most: Int = windowLayout(region, lines(for: region, context.scene)).most
-    scroll = min(max(min(scroll, most) + rows, 0), most)
+    let region: Region = context.layout.tabArea
+    let maxScroll: Int = windowLayout(region, lines(for: region, context.scene)).maxScroll
+    scroll = min(max(min(scroll, maxScroll) + rows, 0), maxScroll)
     return true
   }
 
   /// Returns the window's region, its wrapped lines, and the maximum scroll offset.
   private func windowLayout(
     _ region: Region, _ lines: [[Span]]
-  ) -> (area: Region, wrapped: [[Span]], most: Int) {
-    let inner = min(max(lines.map(\.columns).max() ?? 0, 40), region.columns - 6)
-    let wrapped = lines.flatMap { $0.isEmpty ? [[]] : $0.wrapped(width: inner) }
-    let area = region.centred(Size(columns: inner + 4, rows: wrapped.count + 2))
+  ) -> (area: Region, wrapped: [[Span]], maxScroll: Int) {
+    let innerWidth = min(max(lines.map(\.columns).max() ?? 0, 40), region.columns - 6)
+    let wrapped = lines.flatMap { $0.isEmpty ? [[]] : $0.wrapped(width: innerWidth) }
+    let area = region.centred(Size(columns: innerWidth + 4, rows: wrapped.count + 2))
     return (area, wrapped, max(wrapped.count - max(area.rows - 2, 0), 0))
   }
 }
@@ -62,12 +62,12 @@ struct TextWindow: ScrollingWindow {
   var isReport: Bool = false
   var scroll: Int = 0
 
-  func title(in scene: Scene) -> String { title.visible }
+  func title(in scene: Scene) -> String { title.escapingControls }
 
   func lines(for region: Region, _ scene: Scene) -> [[Span]] {
     isReport
-      ? Array(lines.map { [[Span($0.visible)]] }.joined(separator: [[]]))
-      : lines.map { [Span(scene.ascii($0.visible))] }
+      ? Array(lines.map { [[Span($0.escapingControls)]] }.joined(separator: [[]]))
+      : lines.map { [Span(scene.ascii($0.escapingControls))] }
   }
 }
 

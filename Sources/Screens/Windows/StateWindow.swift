@@ -27,15 +27,15 @@ struct StateDrawing: Drawing {
 
   /// The window's lines, with the values changed by the last step highlighted.
   var stateLines: [[Span]] {
-    let then = stateSections(scene.before)
+    let previousSections = stateSections(scene.previousWorld)
     var lines: [[Span]] = []
-    for (place, section) in stateSections(world).enumerated() {
+    for (index, section) in stateSections(world).enumerated() {
       if let title = section.title { lines += [[], [Span(title, Style(.label, .bold))]] }
       // Compare lines by content, not position, so that adding or removing an entry does not
       // highlight the others.
-      let known = Set(then[place].lines)
+      let previousLines = Set(previousSections[index].lines)
       for line in section.lines {
-        let isNew = !known.contains(line)
+        let isNew = !previousLines.contains(line)
         lines.append(
           line.dropLast() + line.suffix(1).map { Span($0.text, $0.style.changed(if: isNew)) })
       }
@@ -48,29 +48,31 @@ struct StateDrawing: Drawing {
     let title: String?
     let lines: [[Span]]
 
-    init(_ title: String?, _ lines: [[Span]], none: String? = nil) {
+    init(_ title: String?, _ lines: [[Span]], placeholder: String? = nil) {
       self.title = title
-      self.lines = lines.isEmpty ? none.map { [[Span($0, .quiet)]] } ?? [] : lines
+      self.lines = lines.isEmpty ? placeholder.map { [[Span($0, .quiet)]] } ?? [] : lines
     }
   }
 
   private func line(_ name: String, _ value: String) -> [Span] {
-    [Span(name.left(14) + " ", .label), Span(value)]
+    [Span(name.leftAligned(14) + " ", .label), Span(value)]
   }
 
   /// Returns the sections for a VR or Multi-Paxos replica.
-  private func nodeSections(_ world: World) -> [StateSection] {
-    let stand =
+  private func crashTolerantSections(_ world: World) -> [StateSection] {
+    let viewStatus =
       world.viewStatus(of: id).map {
         "\($0.isActive ? "now in " : "changing to ")\(formatter.terms.view) \($0.view.name)"
       }
       ?? ""
-    let disk = world.disk(of: id).benign
+    let disk = world.disk(of: id).crashTolerant
     let summary: [[Span]] = [
-      line("last executed", world.lastExecuted(of: id).label + (stand.isEmpty ? "" : "; \(stand)")),
+      line(
+        "last executed",
+        world.lastExecuted(of: id).label + (viewStatus.isEmpty ? "" : "; \(viewStatus)")),
       line("guarantee", formatter.sentence(world.guarantee)),
     ]
-    let saved: [[Span]] =
+    let diskContents: [[Span]] =
       disk.map {
         let lastNormal: String =
           world.settings.protocol.hasBallots ? "" : ", last normal view \($0.lastNormal.name)"
@@ -80,28 +82,29 @@ struct StateDrawing: Drawing {
         ]
       } ?? []
     return [StateSection(nil, summary)] + serviceSections(world.state(of: id))
-      + [StateSection("Disk", saved, none: "nothing yet")]
+      + [StateSection("Disk", diskContents, placeholder: "nothing yet")]
   }
 
   /// The key-value store and the last reply to each client.
   private func serviceSections(_ state: Snapshot) -> [StateSection] {
     [
       StateSection(
-        "Keys and values", state.store.entries.map { line($0.key, $0.value) }, none: "none yet"),
+        "Keys and values", state.store.entries.map { line($0.key, $0.value) },
+        placeholder: "none yet"),
       StateSection(
         "Last replies",
         state.replies.all.map { client, entry in
           line("\(client)/\(entry.timestamp.number)", entry.result)
-        }, none: "none yet"),
+        }, placeholder: "none yet"),
     ]
   }
 
   /// Returns the sections for a simulation state; every step yields the same sections, so that they
   /// can be compared by index.
   private func stateSections(_ world: World) -> [StateSection] {
-    guard let replica = world.pbft(id) else { return nodeSections(world) }
+    guard let replica = world.pbft(id) else { return crashTolerantSections(world) }
     let (stable, low, high) = (replica.stable.sequence, replica.low, replica.high)
-    let numbers = [
+    let summary = [
       line(
         "last executed",
         "\(replica.lastExecuted.label); \(replica.isActive ? "now in" : "changing to") view \(replica.view.name)"
@@ -110,18 +113,19 @@ struct StateDrawing: Drawing {
       line("guarantee", formatter.sentence(world.guarantee)),
       line("state digest", String(replica.state.digest.description.prefix(16))),
     ]
-    return [StateSection(nil, numbers + optimisationLines(replica) + twinLines(world))]
+    return [StateSection(nil, summary + optimisationLines(replica) + twinLines(world))]
       + serviceSections(replica.state) + [
         StateSection(
           "Pending requests",
-          replica.waiting.map { line("\($0.request)", $0.request.operation.text) }, none: "none"),
+          replica.waiting.map { line("\($0.request)", $0.request.operation.text) },
+          placeholder: "none"),
         StateSection("Disk", diskLines(world)),
-        StateSection("Messages per request", spendingLines(world)),
+        StateSection("Messages per request", costLines(world)),
       ]
   }
 
   /// Returns the message cost of each client's latest request, followed by the normal-case cost.
-  private func spendingLines(_ world: World) -> [[Span]] {
+  private func costLines(_ world: World) -> [[Span]] {
     world.latestRequests.flatMap { request -> [[Span]] in
       let cost: RequestCost = scene.lookups.costs.fullCost(of: request, upTo: world.step)
       let details: [String] = cost.isAccepted ? [cost.delayText] + cost.operationTexts : []
@@ -138,15 +142,15 @@ struct StateDrawing: Drawing {
   /// if it has one.
   private func twinLines(_ world: World) -> [[Span]] {
     guard let twin = world.twin(of: id) else { return [] }
-    let used = world.slotsInUse(at: twin).compactMap { number in
-      number.digest.map { "\(number.sequence.label) \(scene.letter($0)) \(number.phase.word)" }
+    let slots = world.slotsInUse(at: twin).compactMap { slot in
+      slot.digest.map { "\(slot.sequence.label) \(scene.requestLabel($0)) \(slot.phase.word)" }
     }
-    let log = used.isEmpty ? "empty log" : used.joined(separator: ", ")
-    let active = twin.isActive ? "view" : "changing to view"
+    let log = slots.isEmpty ? "empty log" : slots.joined(separator: ", ")
+    let viewPrefix = twin.isActive ? "view" : "changing to view"
     return [
       line(
         "second copy",
-        "executed up to \(twin.lastExecuted.label), \(active) \(twin.view.name), "
+        "executed up to \(twin.lastExecuted.label), \(viewPrefix) \(twin.view.name), "
           + "low watermark \(twin.low.number); \(log)"
       )
     ]
@@ -161,10 +165,12 @@ struct StateDrawing: Drawing {
     let entries = disk.entries.map { entry in
       var words: [String] = []
       if let accepted = entry.accepted {
-        words.append("accepted \(scene.letter(accepted.digest)) in view \(accepted.view.name)")
+        words.append(
+          "accepted \(scene.requestLabel(accepted.digest)) in view \(accepted.view.name)")
       }
       if let prepared = entry.prepared {
-        words.append("prepared \(scene.letter(prepared.digest)) in view \(prepared.view.name)")
+        words.append(
+          "prepared \(scene.requestLabel(prepared.digest)) in view \(prepared.view.name)")
       }
       if entry.committed != nil { words.append("committed") }
       return line(entry.sequence.label, words.joined(separator: ", "))

@@ -11,11 +11,11 @@ struct ValuesWindow: ListWindow {
   /// Returns a replica's watchable values: its status, view, progress, watermarks, phases and
   /// stored keys.
   static func expressions(of replica: ReplicaID, in world: World) -> [WatchExpression] {
-    let own = world.summary(of: replica)
-    let phases = world.askedNumbers(at: replica).suffix(20).map {
+    let summary = world.summary(of: replica)
+    let phases = world.queryableSequences(at: replica).suffix(20).map {
       WatchExpression.Quantity.phase(SequenceNumber($0))
     }
-    let keys = own.state.store.entries.map(\.key).prefix(20).map {
+    let keys = summary.state.store.entries.map(\.key).prefix(20).map {
       WatchExpression.Quantity.value(key: $0)
     }
     let watermarks: [WatchExpression.Quantity] = world.supports(.checkpoints) ? [.low, .high] : []
@@ -31,45 +31,48 @@ struct ValuesWindow: ListWindow {
   mutating func click(line: Int, _ context: inout ActionContext) { choice = line }
 
   mutating func handle(_ key: Key, _ context: inout ActionContext) -> Bool {
-    let (all, history) = (context.scene.lookups.values.watchExpressions, context.history)
-    guard !all.isEmpty else { return false }
-    let chosen: WatchExpression = all[min(choice, all.count - 1)]
+    let (expressions, history) = (context.scene.lookups.values.watchExpressions, context.history)
+    guard !expressions.isEmpty else { return false }
+    let selected: WatchExpression = expressions[min(choice, expressions.count - 1)]
     switch key {
-    case .left: context.request(.work(PendingWork(.previous(.change(chosen)), in: history)))
-    case .right: context.request(.work(PendingWork(.next(.change(chosen)), in: history)))
+    case .left: context.request(.work(PendingWork(.previous(.change(selected)), in: history)))
+    case .right: context.request(.work(PendingWork(.next(.change(selected)), in: history)))
     case .enter:
-      context.request(.time(history.watched.contains(chosen) ? .watchOff(chosen) : .watch(chosen)))
+      context.request(
+        .time(history.watchExpressions.contains(selected) ? .watchOff(selected) : .watch(selected)))
     default:
-      choice = min(choice, all.count - 1)
-      return move(key, among: all.count)
+      choice = min(choice, expressions.count - 1)
+      return move(key, among: expressions.count)
     }
     return true
   }
 
   func chooser(in scene: Scene) -> Chooser {
-    let course = scene.lookups.values
-    let chosen = min(choice, max(course.watchExpressions.count - 1, 0))
-    let width = (course.watchExpressions.map(\.quantity.text.columns).max() ?? 0) + 2
-    let histories = course.watchExpressions.indices.map { course.past(of: $0, in: scene.history) }
+    let watchHistory = scene.lookups.values
+    let selectedIndex = min(choice, max(watchHistory.watchExpressions.count - 1, 0))
+    let width = (watchHistory.watchExpressions.map(\.quantity.text.columns).max() ?? 0) + 2
+    let histories = watchHistory.watchExpressions.indices.map {
+      watchHistory.pastValues(of: $0, in: scene.history)
+    }
     let values = histories.map { $0.first?.value.text ?? "" }
-    let widest = min(values.map(\.columns).max() ?? 0, 24) + 2
-    let lines = course.watchExpressions.indices.map { place in
-      let isWatched = scene.history.watched.contains(course.watchExpressions[place])
+    let valueWidth = min(values.map(\.columns).max() ?? 0, 24) + 2
+    let lines = watchHistory.watchExpressions.indices.map { index in
+      let isWatched = scene.history.watchExpressions.contains(watchHistory.watchExpressions[index])
       return Chooser.Line(
         spans: [
-          Span(course.watchExpressions[place].quantity.text.left(width), Style(.key)),
-          Span(values[place].left(widest), Style(.plain, .bold)),
-          Span(since(histories[place]), .quiet), Span(isWatched ? "  watched" : "", .done),
-        ], choice: place)
+          Span(watchHistory.watchExpressions[index].quantity.text.leftAligned(width), Style(.key)),
+          Span(values[index].leftAligned(valueWidth), Style(.plain, .bold)),
+          Span(lastChangeText(histories[index]), .quiet), Span(isWatched ? "  watched" : "", .done),
+        ], choice: index)
     }
     return Chooser(
-      title: "Values of \(scene.replica)", lines: lines, chosen: chosen,
-      detail: course.watchExpressions.isEmpty
-        ? [] : [WatchDrawing(scene: scene).changeSpans(histories[chosen])],
-      keys: "← →: previous/next change  Enter: watch  Esc: close")
+      title: "Values of \(scene.replica)", lines: lines, selectedIndex: selectedIndex,
+      detail: watchHistory.watchExpressions.isEmpty
+        ? [] : [WatchDrawing(scene: scene).changeSpans(histories[selectedIndex])],
+      keyHints: "← →: previous/next change  Enter: watch  Esc: close")
   }
 
-  private func since(_ changes: [WatchHistory.Change]) -> String {
+  private func lastChangeText(_ changes: [WatchHistory.Change]) -> String {
     guard let last = changes.first else { return "" }
     return last.step == 0 ? "since the start" : "since \(last.time.rounded), step \(last.step)"
   }

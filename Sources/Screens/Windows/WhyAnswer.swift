@@ -10,7 +10,7 @@ struct WhyAnswer: Hashable {
   var lines: [String]
   var remedies: [Command] = []
   /// Whether the first remedy is sufficient by itself.
-  var isEnough = true
+  var isFirstRemedySufficient = true
   /// The heading, if the answer is about a waiting client instead of the selected cell.
   var heading: String?
 }
@@ -21,15 +21,18 @@ extension WhyDrawing {
   ///
   /// This is slow, because it tries out each command that might unblock the replica.
   func computeAnswer(_ cell: WhyCell) -> WhyAnswer {
-    if world.hasReached(cell.milestone, cell.sequence, at: scene.replica) { return reached(cell) }
+    if world.hasReached(cell.milestone, cell.sequence, at: scene.replica) {
+      return explainReachedMilestone(cell)
+    }
     guard let reason = world.whyNot(cell.milestone, cell.sequence, at: scene.replica) else {
       return WhyAnswer(lines: ["no explanation is available"])
     }
     if let answer = waitingClients(insteadOf: reason, cell) { return answer }
     let remedies = world.remedies(for: reason, cell.milestone, cell.sequence, at: scene.replica)
     return WhyAnswer(
-      lines: formatter.lines(reason, remedies), remedies: Self.worthDoing(remedies.acts),
-      isEnough: remedies.isEnough)
+      lines: formatter.lines(reason, remedies),
+      remedies: Self.removingExtraWaits(remedies.commands),
+      isFirstRemedySufficient: remedies.isFirstSufficient)
   }
 
   /// Explains why clients are waiting although the replica is up to date, which the optimisations
@@ -37,7 +40,7 @@ extension WhyDrawing {
   private func waitingClients(insteadOf reason: Reason, _ cell: WhyCell) -> WhyAnswer? {
     guard world.settings.hasOptimisations, cell.milestone == .prePrepared,
       !world.isCrashed(scene.replica), cell.sequence == world.lastExecuted(of: scene.replica).next,
-      world.summaries.allSatisfy({ $0.lastUsed < cell.sequence })
+      world.summaries.allSatisfy({ $0.lastLoggedSequence < cell.sequence })
     else { return nil }
     func isIdle(_ reason: Reason) -> Bool {
       reason.fact == .nothingRequested || reason.causes.contains(where: isIdle)
@@ -55,24 +58,25 @@ extension WhyDrawing {
     }
     return WhyAnswer(
       lines: formatter.lines(first.reason, remedies) + others,
-      remedies: Self.worthDoing(remedies.acts), isEnough: remedies.isEnough,
+      remedies: Self.removingExtraWaits(remedies.commands),
+      isFirstRemedySufficient: remedies.isFirstSufficient,
       heading: "\(scene.replica) is up to date. Why \(first.request) is waiting")
   }
 
   /// Describes the event at which a sequence number reached the cell's phase, with the rules that
   /// applied.
-  private func reached(_ cell: WhyCell) -> WhyAnswer {
-    for traceEvent in history.recent.reversed().joined().reversed()
-    where brings(traceEvent.kind, scene.replica, cell) {
+  private func explainReachedMilestone(_ cell: WhyCell) -> WhyAnswer {
+    for traceEvent in history.recentEvents.reversed().joined().reversed()
+    where reachesMilestone(traceEvent.kind, scene.replica, cell) {
       let lines = ["\(traceEvent.time.rounded) s  \(formatter.sentence(traceEvent))"]
       return WhyAnswer(lines: lines + formatter.rules(behind: traceEvent))
     }
     // The event is no longer among the recent events, so explain from the current state.
     return WhyAnswer(
-      lines: formatter.answer(.cell(scene.replica, cell.milestone, cell.sequence), in: world))
+      lines: formatter.answer(.milestone(scene.replica, cell.milestone, cell.sequence), in: world))
   }
 
-  private func brings(_ kind: TraceEvent.Kind, _ id: ReplicaID, _ cell: WhyCell) -> Bool {
+  private func reachesMilestone(_ kind: TraceEvent.Kind, _ id: ReplicaID, _ cell: WhyCell) -> Bool {
     switch (kind, cell.milestone) {
     case (.observed(.replica(id), .phase(.prePrepared, _, cell.sequence, _, _)), .prePrepared),
       (.observed(.replica(id), .phase(.prepared, _, cell.sequence, _, _)), .prepared),
@@ -89,7 +93,7 @@ extension WhyDrawing {
 
   /// Returns the remedies without alternative `run` commands, so that waiting is suggested only
   /// once.
-  private static func worthDoing(_ remedies: [Command]) -> [Command] {
+  private static func removingExtraWaits(_ remedies: [Command]) -> [Command] {
     func isWaiting(_ command: Command) -> Bool {
       if case .run = command { true } else { false }
     }
@@ -98,8 +102,8 @@ extension WhyDrawing {
   }
 
   /// Descriptions of the rules that applied in the last step, without duplicates.
-  var lastReasons: [String] {
-    let last = history.recent.last ?? []
-    return last.flatMap { formatter.rules(behind: $0, among: last) }.uniqued()
+  var lastEventRules: [String] {
+    let lastEvents = history.recentEvents.last ?? []
+    return lastEvents.flatMap { formatter.rules(behind: $0, among: lastEvents) }.uniqued()
   }
 }

@@ -8,101 +8,105 @@ internal import Simulation
 /// explanation of the selected cell.
 struct WhyDrawing: Drawing {
   let scene: Scene
-  var knownAnswer: WhyAnswer?
+  var cachedAnswer: WhyAnswer?
 
   func drawWhy(_ buffer: inout CellBuffer, _ region: Region, _ cell: WhyCell) {
     let replica = scene.replica
-    let places = whyLayout(region, cell)
-    let keys = "arrows: select  Enter: run\(places.isCut ? "  PgDn: more" : "")  Esc: close"
-    _ = scene.drawFrame(&buffer, places.area, "Why: progress at \(scene.replica)", keys: keys)
-    scene.drawLines(&buffer, places.event, places.told)
-    drawWhyGrid(&buffer, places, replica, cell)
-    let (rest, reasons) = (places.rest, places.reasons)
+    let layout = whyLayout(region, cell)
+    let keys = "arrows: select  Enter: run\(layout.isTruncated ? "  PgDn: more" : "")  Esc: close"
+    _ = scene.drawFrame(&buffer, layout.area, "Why: progress at \(scene.replica)", keys: keys)
+    scene.drawLines(&buffer, layout.event, layout.eventLines)
+    drawWhyGrid(&buffer, layout, replica, cell)
+    let (reasonsArea, reasons) = (layout.reasonsArea, layout.reasons)
     buffer.horizontalLine(
-      at: Position(x: rest.x - 1, y: rest.y), length: rest.columns + 2,
+      at: Position(x: reasonsArea.x - 1, y: reasonsArea.y), length: reasonsArea.columns + 2,
       glyph: glyphs.light.horizontal, style: Style(.frame))
     let list: ListViewport = ListViewport(
-      rest.inset(top: 1), count: reasons.count, offset: cell.scroll)
+      reasonsArea.inset(top: 1), count: reasons.count, offset: cell.scroll)
     scene.drawList(&buffer, list, usesEllipsis: false) { reasons[$0] }
   }
 
   /// Returns the window's contents and regions, shared by drawing and hit testing.
   func whyLayout(_ region: Region, _ cell: WhyCell) -> WhyLayout {
-    let inner = min(max(region.columns - 6, 1), 104)
-    let room = max(region.rows - 2, 0)
-    let numbers = Array(world.askedNumbers(at: scene.replica))
-    let event = lastReasons.enumerated().flatMap { place, line in
-      [Span(place == 0 ? "Last event: " : "", Style(.label, .bold)), Span(line, .quiet)]
-        .wrapped(width: inner)
+    let innerWidth = min(max(region.columns - 6, 1), 104)
+    let availableRows = max(region.rows - 2, 0)
+    let sequences = Array(world.queryableSequences(at: scene.replica))
+    let event = lastEventRules.enumerated().flatMap { index, line in
+      [Span(index == 0 ? "Last event: " : "", Style(.label, .bold)), Span(line, .quiet)]
+        .wrapped(width: innerWidth)
     }
-    let reasons = reasonLines(cell, width: inner)
+    let reasons = reasonLines(cell, width: innerWidth)
     // Give rows to the grid first, then to the explanation; the last event gets the remainder.
-    let gridRows = min(numbers.count, room < 14 ? 3 : 6)
-    let asked = min(reasons.count, max(room - gridRows - 3, 0))
-    let eventRows = min(event.count, max(room - gridRows - asked - 2, room < 14 ? 1 : 2))
-    let wanted = eventRows + gridRows + 2 + reasons.count
-    let area = region.centred(Size(columns: inner + 4, rows: wanted + 2))
+    let gridRows = min(sequences.count, availableRows < 14 ? 3 : 6)
+    let reasonRows = min(reasons.count, max(availableRows - gridRows - 3, 0))
+    let eventRows = min(
+      event.count, max(availableRows - gridRows - reasonRows - 2, availableRows < 14 ? 1 : 2))
+    let preferredRows = eventRows + gridRows + 2 + reasons.count
+    let area = region.centred(Size(columns: innerWidth + 4, rows: preferredRows + 2))
     let (top, below) = area.inset(by: 1).inset(horizontally: 1).split(top: eventRows)
     let (grid, rest) = below.split(top: gridRows + 1)
     return WhyLayout(
       milestones: Milestone.all(in: settings.protocol), area: area, event: top, grid: grid,
-      rest: rest, told: event, reasons: reasons,
-      numbers: numbers, chosen: cell.sequence, isCut: wanted > room)
+      reasonsArea: rest, eventLines: event, reasons: reasons,
+      sequences: sequences, selectedSequence: cell.sequence,
+      isTruncated: preferredRows > availableRows)
   }
 
   /// Draws the grid of sequence numbers and phases, with the selected cell in reverse video.
   private func drawWhyGrid(
-    _ buffer: inout CellBuffer, _ places: WhyLayout, _ replica: ReplicaID, _ cell: WhyCell
+    _ buffer: inout CellBuffer, _ layout: WhyLayout, _ replica: ReplicaID, _ cell: WhyCell
   ) {
-    let (region, milestones): (Region, [Milestone]) = (places.grid, places.milestones)
+    let (region, milestones): (Region, [Milestone]) = (layout.grid, layout.milestones)
     let width = WhyLayout.cellWidth(region, milestones.count)
-    func x(_ column: Int) -> Int { region.x + WhyLayout.label + column * width }
+    func x(_ column: Int) -> Int { region.x + WhyLayout.labelWidth + column * width }
     buffer.put(" seq req", at: region.origin, style: .label, maxWidth: region.columns)
     for (column, milestone) in milestones.enumerated() {
       buffer.put(
-        milestone.word, at: Position(x: x(column) + min(column, 1), y: region.y), style: .label,
+        milestone.name, at: Position(x: x(column) + min(column, 1), y: region.y), style: .label,
         maxWidth: width)
     }
-    let list: ListViewport = places.numberList
-    for (row, number) in places.numbers[list.visibleIndices].enumerated() {
+    let list: ListViewport = layout.sequenceList
+    for (row, number) in layout.sequences[list.visibleIndices].enumerated() {
       let n = SequenceNumber(number)
       let y = region.y + 1 + row
-      let digest = world.digest(at: n, of: replica).map(scene.sign) ?? text(glyphs.empty)
-      let isProposed = scene.hasChanged { $0.digest(at: n, of: replica) }
+      let digest =
+        world.digest(at: n, of: replica).map(scene.shortRequestLabel) ?? text(glyphs.empty)
+      let digestChanged = scene.hasChanged { $0.digest(at: n, of: replica) }
       buffer.put(
         [
-          Span("\(number)".right(4) + "  "),
+          Span("\(number)".rightAligned(4) + "  "),
           Span(
             String(digest.prefix(3)),
-            Style(scene.role(of: world.digest(at: n, of: replica))).changed(if: isProposed)),
+            Style(scene.role(of: world.digest(at: n, of: replica))).changed(if: digestChanged)),
         ], at: Position(x: region.x, y: y), maxWidth: region.columns)
       for (column, milestone) in milestones.enumerated() {
         let isChosen = n == cell.sequence && milestone == cell.milestone
-        let told = phaseSpan(n, milestone, replica)
-        let style = isChosen ? told.style.reverse : told.style
+        let cellSpan = phaseSpan(n, milestone, replica)
+        let style = isChosen ? cellSpan.style.reverse : cellSpan.style
         // Apply the "changed" highlight to the value only, not to the brackets around it.
-        let edge = told.style.isFresh ? (isChosen ? Style.plain.reverse : .plain) : style
+        let bracketStyle =
+          cellSpan.style.isFresh ? (isChosen ? Style.plain.reverse : .plain) : style
         buffer.put(
           [
-            Span(isChosen ? "[" : " ", edge), Span(told.text, style),
-            Span(isChosen ? "]" : " ", edge),
+            Span(isChosen ? "[" : " ", bracketStyle), Span(cellSpan.text, style),
+            Span(isChosen ? "]" : " ", bracketStyle),
           ], at: Position(x: x(column), y: y), maxWidth: width)
       }
     }
-    scene.drawMore(&buffer, list.region, from: list.first, of: list.count)
+    scene.drawScrollArrows(&buffer, list.region, from: list.first, of: list.count)
   }
 
   /// Returns a cell such as `✓ 2/3`, showing whether the phase is reached and how many of the
   /// needed votes have arrived.
   private func phaseSpan(_ n: SequenceNumber, _ milestone: Milestone, _ id: ReplicaID) -> Span {
     let isReached = world.hasReached(milestone, n, at: id)
-    let now = Self.tally(n, milestone, id, in: world)
+    let votes = Self.tally(n, milestone, id, in: world)
     let isNew = scene.hasChanged {
       [$0.hasReached(milestone, n, at: id) ? 1 : 0, Self.tally(n, milestone, id, in: $0)?.have]
     }
     return Span(
       text(isReached ? glyphs.done : glyphs.empty)
-        + (now.map { " \(min($0.have, $0.need))/\($0.need)" } ?? ""),
+        + (votes.map { " \(min($0.have, $0.need))/\($0.need)" } ?? ""),
       (isReached ? Style.done : .plain).changed(if: isNew))
   }
 
@@ -111,16 +115,16 @@ struct WhyDrawing: Drawing {
   private static func tally(
     _ n: SequenceNumber, _ milestone: Milestone, _ id: ReplicaID, in world: World
   ) -> (have: Int, need: Int)? {
-    guard let own = world.pbft(id) else {
+    guard let replica = world.pbft(id) else {
       let cells = world.logRow(at: n, of: id)?.cells
-      let place = Milestone.all(in: world.settings.protocol).firstIndex(of: milestone)
-      guard case .tally(let have, let need)? = place.flatMap({ cells?[$0] }) else { return nil }
+      let index = Milestone.all(in: world.settings.protocol).firstIndex(of: milestone)
+      guard case .tally(let have, let need)? = index.flatMap({ cells?[$0] }) else { return nil }
       return (have, need)
     }
-    let number = world.slotSummary(of: n, at: own)
-    guard number.prePrepare != nil else { return nil }
+    let slot = world.slotSummary(of: n, at: replica)
+    guard slot.prePrepare != nil else { return nil }
     let tally: QuorumTally? =
-      milestone == .prepared ? number.prepares : milestone == .committed ? number.commits : nil
+      milestone == .prepared ? slot.prepares : milestone == .committed ? slot.commits : nil
     return tally.map { ($0.have, $0.need) }
   }
 
@@ -129,24 +133,25 @@ struct WhyDrawing: Drawing {
     let isReached = world.hasReached(cell.milestone, cell.sequence, at: scene.replica)
     let question =
       "Why \(scene.replica) \(isReached ? "has" : "has not") "
-      + "\(cell.milestone.word) \(cell.sequence.label)"
-    let answer = knownAnswer ?? computeAnswer(cell)
+      + "\(cell.milestone.name) \(cell.sequence.label)"
+    let answer = cachedAnswer ?? computeAnswer(cell)
     var lines: [[Span]] = [[Span(answer.heading ?? question, Style(.label, .bold))]]
     func remedySpans(_ remedy: Command, _ key: String) -> [Span] {
-      [Span(key.left(6), Style(.key)), Span(": ", .label), Span(remedy.text, Style(.key))]
+      [Span(key.leftAligned(6), Style(.key)), Span(": ", .label), Span(remedy.text, Style(.key))]
     }
     // Put the suggested command first, so that it is visible however long the explanation is.
     if let first = answer.remedies.first {
-      let more =
-        answer.isEnough ? [] : [Span("  (a first step, not enough by itself)", .quiet)]
-      lines.append(remedySpans(first, "Enter") + more)
+      let caveat =
+        answer.isFirstRemedySufficient
+        ? [] : [Span("  (a first step, not enough by itself)", .quiet)]
+      lines.append(remedySpans(first, "Enter") + caveat)
     }
     for line in answer.lines {
       // Wrapped lines keep the original line's indentation.
       let indent = String(line.prefix { $0 == " " })
-      let broken = [Span(String(line.dropFirst(indent.count)))]
+      let wrappedLines = [Span(String(line.dropFirst(indent.count)))]
         .wrapped(width: max(width - indent.columns, 1))
-      lines += broken.map { [Span(indent)] + $0 }
+      lines += wrappedLines.map { [Span(indent)] + $0 }
     }
     lines += answer.remedies.dropFirst().map { remedySpans($0, "") }
     return lines
@@ -159,34 +164,35 @@ struct WhyLayout {
   let milestones: [Milestone]
   let area, event, grid: Region
   /// The region for the explanation, including the divider above it.
-  let rest: Region
-  let told: [[Span]]
+  let reasonsArea: Region
+  let eventLines: [[Span]]
   let reasons: [[Span]]
-  let numbers: [Int]
-  let chosen: SequenceNumber
-  let isCut: Bool
+  let sequences: [Int]
+  let selectedSequence: SequenceNumber
+  let isTruncated: Bool
 
   /// The width of a grid row's label, which shows the sequence number and its request.
-  static let label = 9
+  static let labelWidth = 9
 
   /// How wide a cell of the grid is.
   static func cellWidth(_ grid: Region, _ count: Int) -> Int {
-    max(min((grid.columns - label) / count, 16), 3)
+    max(min((grid.columns - labelWidth) / count, 16), 3)
   }
 
   /// The rows of the grid below its heading, one for each sequence number.
-  var numberList: ListViewport {
+  var sequenceList: ListViewport {
     ListViewport(
-      grid.inset(top: 1), count: numbers.count, centring: numbers.firstIndex(of: chosen.number) ?? 0
+      grid.inset(top: 1), count: sequences.count,
+      centring: sequences.firstIndex(of: selectedSequence.number) ?? 0
     )
   }
 
   /// Returns the grid cell at a screen position; a click on a row's label keeps the selected cell's
   /// column.
   func cell(at position: Position, chosen cell: WhyCell) -> WhyCell? {
-    guard let row = numberList.index(at: position) else { return nil }
-    let column = (position.x - grid.x - Self.label) / Self.cellWidth(grid, milestones.count)
-    let isCell = position.x >= grid.x + Self.label && column < milestones.count
-    return WhyCell(SequenceNumber(numbers[row]), isCell ? milestones[column] : cell.milestone)
+    guard let row = sequenceList.index(at: position) else { return nil }
+    let column = (position.x - grid.x - Self.labelWidth) / Self.cellWidth(grid, milestones.count)
+    let isCell = position.x >= grid.x + Self.labelWidth && column < milestones.count
+    return WhyCell(SequenceNumber(sequences[row]), isCell ? milestones[column] : cell.milestone)
   }
 }

@@ -8,7 +8,7 @@ internal import Simulation
 struct WhyWindow: Window {
   private(set) var cell: WhyCell
   /// The cached explanation, so that it is computed once per question rather than once per frame.
-  private var answered: (question: Question, answer: WhyAnswer)?
+  private var cache: (question: Question, answer: WhyAnswer)?
   let isAboutReplica: Bool = true
   let isAboutStep: Bool = true
 
@@ -25,20 +25,20 @@ struct WhyWindow: Window {
     let question = Question(
       branch: history.branches[history.branch].id, step: history.step, replica: model.replica,
       cell: WhyCell(cell.sequence, cell.milestone))
-    if answered?.question != question {
-      answered = (question, WhyDrawing(scene: Scene(model)).computeAnswer(cell))
+    if cache?.question != question {
+      cache = (question, WhyDrawing(scene: Scene(model)).computeAnswer(cell))
     }
     return true
   }
 
   func draw(_ buffer: inout CellBuffer, _ region: Region, _ scene: Scene) {
-    WhyDrawing(scene: scene, knownAnswer: answered?.answer).drawWhy(&buffer, region, cell)
+    WhyDrawing(scene: scene, cachedAnswer: cache?.answer).drawWhy(&buffer, region, cell)
   }
 
   mutating func click(at position: Position, _ context: inout ActionContext) {
-    let drawing: WhyDrawing = WhyDrawing(scene: context.scene, knownAnswer: answered?.answer)
+    let drawing: WhyDrawing = WhyDrawing(scene: context.scene, cachedAnswer: cache?.answer)
     guard
-      let clicked = drawing.whyLayout(context.layout.above, cell).cell(at: position, chosen: cell)
+      let clicked = drawing.whyLayout(context.layout.tabArea, cell).cell(at: position, chosen: cell)
     else { return }
     (cell, context.cursor.sequence, context.cursor.focus) = (clicked, clicked.sequence, .replicas)
   }
@@ -51,7 +51,7 @@ struct WhyWindow: Window {
     case .right: move(right: 1, in: context.scene)
     case .pageUp, .pageDown: cell.scroll = min(max(cell.scroll + (key == .pageUp ? -3 : 3), 0), 200)
     case .enter:
-      if let remedy = answered?.answer.remedies.first {
+      if let remedy = cache?.answer.remedies.first {
         context.request(.command(remedy))
       } else {
         context.refuse("there is no suggested command to run")
@@ -62,11 +62,11 @@ struct WhyWindow: Window {
   }
 
   private mutating func move(down: Int = 0, right: Int = 0, in scene: Scene) {
-    let numbers: ClosedRange<Int> = scene.world.askedNumbers(at: scene.replica)
-    let n: Int = min(max(cell.sequence.number + down, numbers.lowerBound), numbers.upperBound)
+    let sequences: ClosedRange<Int> = scene.world.queryableSequences(at: scene.replica)
+    let n: Int = min(max(cell.sequence.number + down, sequences.lowerBound), sequences.upperBound)
     let milestones: [Milestone] = Milestone.all(in: scene.settings.protocol)
-    let place: Int = (milestones.firstIndex(of: cell.milestone) ?? 0) + right
-    cell = WhyCell(SequenceNumber(n), milestones[min(max(place, 0), milestones.count - 1)])
+    let column: Int = (milestones.firstIndex(of: cell.milestone) ?? 0) + right
+    cell = WhyCell(SequenceNumber(n), milestones[min(max(column, 0), milestones.count - 1)])
   }
 }
 
@@ -87,7 +87,8 @@ struct WhyCell: Hashable, Sendable {
   init(for replica: ReplicaID, in world: World) {
     let next = world.lastExecuted(of: replica).number + 1
     self.init(
-      SequenceNumber(min(next, world.askedNumbers(at: replica).upperBound)), at: replica, in: world)
+      SequenceNumber(min(next, world.queryableSequences(at: replica).upperBound)), at: replica,
+      in: world)
   }
 
   /// Selects the first phase that the sequence number has not reached at the replica.

@@ -10,7 +10,7 @@ protocol Window: Sendable {
   var isAboutStep: Bool { get }
   /// Whether the window receives raw keys, rather than keys translated from the user's bindings to
   /// the default ones.
-  var takesTypedKeys: Bool { get }
+  var receivesRawKeys: Bool { get }
   /// The text typed to search the window's list; nil if letters act as shortcuts.
   var search: TypedFilter? { get }
   /// Applies the search text that results from `key`; returns false if the window uses that key for
@@ -31,7 +31,7 @@ protocol Window: Sendable {
 extension Window {
   var isAboutReplica: Bool { false }
   var isAboutStep: Bool { false }
-  var takesTypedKeys: Bool { false }
+  var receivesRawKeys: Bool { false }
   var search: TypedFilter? { nil }
   mutating func setSearch(_ filter: TypedFilter, after key: Key) -> Bool { false }
   func lookups(in scene: Scene) -> [Lookup] { [] }
@@ -47,11 +47,13 @@ extension Window {
   /// on the replica and step that the window shows are allowed.
   func allows(_ action: Action) -> Bool {
     switch action {
-    case .close, .quit, .help, .legend, .palette, .theme, .glyphs, .redraw, .mouse, .picture: true
-    case .faults, .why, .state, .places, .compare, .note, .watchExpressions, .invariants:
+    case .close, .quit, .help, .legend, .palette, .theme, .glyphs, .redraw, .mouse, .screenshot:
+      true
+    case .faults, .why, .state, .jumpMenu, .compare, .note, .watchExpressions, .invariants:
       !(self is HelpWindow)
     case .focus, .nextPane, .previousPane: isAboutReplica
-    case .forward, .back, .skip, .first, .last, .turn, .next, .previous, .scrub, .advance, .retreat,
+    case .forward, .back, .skip, .first, .last, .pageBy, .next, .previous, .scrub, .advance,
+      .retreat,
       .runOrPause, .runBackOrPause, .runFromStart, .faster, .slower, .nextBranch:
       isAboutStep
     default: false

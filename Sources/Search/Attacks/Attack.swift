@@ -7,16 +7,16 @@ package struct Attack: Hashable, Sendable {
   /// The number of faults and view changes that the attack needs.
   package let moveCount: Int
   /// The number of the plan from which the attack was minimised, counted from 1.
-  package let plan: Int
+  package let planNumber: Int
 
   /// One command of an attack.
   package struct Step: Hashable, Sendable {
     package let command: Command
     /// The ID of the move (fault, view change or request) that the command belongs to; nil if the
     /// command only advances time.
-    package let move: Int?
+    package let moveID: Int?
 
-    init(_ command: Command, move: Int? = nil) { (self.command, self.move) = (command, move) }
+    init(_ command: Command, moveID: Int? = nil) { (self.command, self.moveID) = (command, moveID) }
   }
 
   package var commands: [Command] { steps.map(\.command) }

@@ -9,7 +9,7 @@ package struct AttackSearch: SearchTotals {
   package private(set) var attack: Attack?
 
   private let space: SearchSpace
-  private let total: Int
+  private let planLimit: Int
   private var finished: (plans: Int, steps: Int) = (0, 0)
   /// The batch of plans that ``proceed()`` is working through, if any.
   private var batch: PlanBatch?
@@ -23,13 +23,13 @@ package struct AttackSearch: SearchTotals {
   /// - Throws: `CommandError` if the goal or a limit is invalid for this simulation.
   package init(for goal: Condition, from world: World, limits: SearchLimits) throws(CommandError) {
     try world.require(.faultInjection)
-    try world.resolve(goal)
+    try world.validate(goal)
     try limits.check(in: world)
     guard !world.holds(goal) else {
       throw CommandError("the goal is already true at this step, so there is nothing to search for")
     }
     space = SearchSpace(for: goal, from: world, limits: limits)
-    total = limits.plans ?? .max
+    planLimit = limits.plans ?? .max
   }
 
   package static let batchSize: Int = PlanBatch.size
@@ -40,7 +40,7 @@ package struct AttackSearch: SearchTotals {
   package var stepCount: Int { finished.steps + (batch?.stepCount ?? 0) }
   package var isMinimising: Bool { minimiser != nil || !successes.isEmpty }
   package var isOver: Bool {
-    !isMinimising && (attack != nil || finished.plans >= total || isOutOfTime)
+    !isMinimising && (attack != nil || finished.plans >= planLimit || isOutOfTime)
   }
 
   /// Tries one plan, or one shorter form of a successful plan.
@@ -48,30 +48,30 @@ package struct AttackSearch: SearchTotals {
     guard !isOver else { return }
     guard !isMinimising else { return minimise() }
     var current: PlanBatch =
-      batch ?? PlanBatch(finished.plans / PlanBatch.size, of: total, seed: space.seed)
+      batch ?? PlanBatch(finished.plans / PlanBatch.size, of: planLimit, seed: space.seed)
     current.tryNextPlan(in: space)
     batch = current.isOver ? nil : current
-    if current.isOver { take(current) }
+    if current.isOver { record(current) }
   }
 
   /// Stops trying new plans; ``proceed()`` still minimises the plans that have succeeded.
   package mutating func stopTryingPlans() {
-    if let batch { take(batch) }
+    if let batch { record(batch) }
     (batch, isOutOfTime) = (nil, true)
   }
 
   /// Runs a new search until it completes or `isOutOfTime` returns true.
   package mutating func finish(
-    shard: Shard = .whole, jobs: Int = 1,
+    shard: Shard = .wholeSearch, jobs: Int = 1,
     until isOutOfTime: @escaping (AttackSearch) -> Bool = { _ in false }
   ) {
-    let (space, total): (SearchSpace, Int) = (space, total)
-    let batches: StrideTo<Int> = shard.units(below: (total - 1) / PlanBatch.size + 1)
-    run(batches, jobs: jobs, until: isOutOfTime) { index, isNeedless in
-      var batch: PlanBatch = PlanBatch(index, of: total, seed: space.seed)
+    let (space, planLimit): (SearchSpace, Int) = (space, planLimit)
+    let batches: StrideTo<Int> = shard.units(below: (planLimit - 1) / PlanBatch.size + 1)
+    run(batches, jobs: jobs, until: isOutOfTime) { index, isCancelled in
+      var batch: PlanBatch = PlanBatch(index, of: planLimit, seed: space.seed)
       repeat {
         batch.tryNextPlan(in: space)
-      } while !batch.isOver && !(batch.planCount.isMultiple(of: 10) && isNeedless())
+      } while !batch.isOver && !(batch.planCount.isMultiple(of: 10) && isCancelled())
       return batch
     }
     stopTryingPlans()
@@ -80,7 +80,7 @@ package struct AttackSearch: SearchTotals {
 
   static func endsSearch(_ batch: PlanBatch) -> Bool { !batch.successes.isEmpty }
 
-  mutating func take(_ batch: PlanBatch) {
+  mutating func record(_ batch: PlanBatch) {
     finished = (finished.plans + batch.planCount, finished.steps + batch.stepCount)
     successes += batch.successes
   }
@@ -88,16 +88,17 @@ package struct AttackSearch: SearchTotals {
   private mutating func minimise() {
     guard var current = minimiser else {
       let (number, plan): (Int, Plan) = successes.removeFirst()
-      minimiser = PlanMinimiser(plan, number: number, in: space)
+      minimiser = PlanMinimiser(plan, planNumber: number, in: space)
       return
     }
     current.tryShorterPlan(in: space)
     minimiser = current.isOver ? nil : current
     guard current.isOver else { return }
-    let found: Attack = current.attack
-    if attack.map({ (found.moveCount, found.steps.count) < ($0.moveCount, $0.steps.count) }) ?? true
-    {
-      attack = found
+    let minimisedAttack: Attack = current.attack
+    if attack.map({
+      (minimisedAttack.moveCount, minimisedAttack.steps.count) < ($0.moveCount, $0.steps.count)
+    }) ?? true {
+      attack = minimisedAttack
     }
   }
 }

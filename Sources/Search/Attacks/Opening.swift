@@ -14,13 +14,13 @@ struct Opening: Sendable {
   let moveCount: Int
   let members: [ReplicaID]
   /// The requests that can compete for a sequence number.
-  let rivals: [Rival]
+  let competingRequests: [CompetingRequest]
   /// The lowest sequence number that some correct replica has not executed, and the lowest unused one.
   let openSequences: [SequenceNumber]
   private let view: View
 
   /// A request that a client is waiting for, or would send next.
-  struct Rival: Sendable {
+  struct CompetingRequest: Sendable {
     let name: RequestName
     let isSent: Bool
   }
@@ -30,23 +30,23 @@ struct Opening: Sendable {
     run.play(preparations)
     let world: World = run.world
     (self.preparations, self.run, members) = (preparations, run, world.members.replicas)
-    moveCount = run.performed.moves.count(where: \.isCounted)
-    view = world.highestViews.entered ?? world.highestViews.asked
-    rivals = Self.rivals(in: world)
+    moveCount = run.performedActions.moves.count(where: \.isCounted)
+    view = world.highestViews.entered ?? world.highestViews.requested
+    competingRequests = Self.competingRequests(in: world)
     let summaries: [ReplicaSummary] = world.correct.map(world.summary)
     openSequences = [
       summaries.map(\.lastExecuted).min(),
-      summaries.map { max($0.lastUsed, $0.lastExecuted) }.max(),
+      summaries.map { max($0.lastLoggedSequence, $0.lastExecuted) }.max(),
     ].map { ($0 ?? .zero).next }
   }
 
   /// The view of a plan's stage, where stage 0 is the current view.
   func view(at stage: Int) -> View {
     guard run.world.settings.protocol.hasBallots else {
-      return View(view.place + stage, in: view.epoch)
+      return View(view.numberInEpoch + stage, in: view.epoch)
     }
     // Each ballot has the next round and the next replica as its owner.
-    return View((view.place + stage) % members.count, in: view.epoch + stage)
+    return View((view.numberInEpoch + stage) % members.count, in: view.epoch + stage)
   }
 
   func primary(at stage: Int) -> ReplicaID { run.world.settings.primary(of: view(at: stage)) }
@@ -54,26 +54,26 @@ struct Opening: Sendable {
   /// Returns up to three competing requests, pending ones first.
   ///
   /// If there is only one client, two of its consecutive requests compete.
-  private static func rivals(in world: World) -> [Rival] {
+  private static func competingRequests(in world: World) -> [CompetingRequest] {
     let clients: [Client] = world.clients.filter { !$0.id.isAdministrator }
-    func next(of client: Client, skipping count: Int = 0) -> Rival {
-      let number: Int = client.lastTimestamp.number + client.queue.count + count + 1
-      return Rival(name: RequestName(client.id, Timestamp(number)), isSent: false)
+    func next(of client: Client, skipping count: Int = 0) -> CompetingRequest {
+      let timestamp: Int = client.lastTimestamp.number + client.queue.count + count + 1
+      return CompetingRequest(name: RequestName(client.id, Timestamp(timestamp)), isSent: false)
     }
-    var rivals: [Rival] = clients.compactMap(\.outstanding).map {
-      Rival(name: RequestName($0), isSent: true)
+    var requests: [CompetingRequest] = clients.compactMap(\.outstanding).map {
+      CompetingRequest(name: RequestName($0), isSent: true)
     }
-    rivals += clients.filter { $0.outstanding == nil }.map { next(of: $0) }
+    requests += clients.filter { $0.outstanding == nil }.map { next(of: $0) }
     if clients.count == 1 {
-      rivals.append(next(of: clients[0], skipping: rivals[0].isSent ? 0 : 1))
+      requests.append(next(of: clients[0], skipping: requests[0].isSent ? 0 : 1))
     }
-    return Array(rivals.prefix(3))
+    return Array(requests.prefix(3))
   }
 }
 
 extension Opening {
   /// Returns the starting states for a search, each with its weight for random selection.
-  static func all(after start: PlanRun, mostMoves: Int) -> [RandomSource.WeightedChoice<Opening>] {
+  static func all(after start: PlanRun, maxMoves: Int) -> [RandomSource.WeightedChoice<Opening>] {
     let world: World = start.world
     let repairs: Plan.Stage = repairs(in: world)
     var choices: [(weight: Int, stages: [Plan.Stage])] = [(40, [])]
@@ -87,13 +87,14 @@ extension Opening {
     if world.supports(.checkpoints) {
       // The next request will complete a checkpoint.
       let interval: Int = world.settings.checkpointInterval
-      let executed: Int = Opening(Plan(stages: [repairs]), after: start).openSequences[1].number - 1
-      let count: Int = interval - 1 - executed % interval
+      let lastUsedSequence: Int =
+        Opening(Plan(stages: [repairs]), after: start).openSequences[1].number - 1
+      let count: Int = interval - 1 - lastUsedSequence % interval
       if count > 1, count <= 20 { choices.append((2, [repairs] + requests(count, in: world))) }
     }
     return choices.compactMap { weight, stages in
       let opening: Opening = Opening(Plan(stages: stages), after: start)
-      return opening.moveCount <= mostMoves && !opening.run.isAbandoned
+      return opening.moveCount <= maxMoves && !opening.run.isAbandoned
         ? .init(weight, opening) : nil
     }
   }

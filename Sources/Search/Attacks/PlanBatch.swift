@@ -7,30 +7,30 @@ internal import Simulation
 struct PlanBatch: Sendable {
   static let size: Int = 250
   /// A batch ends after this many successful plans; the shortest becomes the result.
-  private static let mostSuccesses: Int = 8
+  private static let maxSuccesses: Int = 8
 
   private(set) var planCount: Int = 0
   /// The number of events and commands that the batch's plans have simulated.
   private(set) var stepCount: Int = 0
   private(set) var successes: [(number: Int, plan: Plan)] = []
 
-  private let numbers: Range<Int>
+  private let planNumbers: Range<Int>
   private var random: RandomSource
   /// The latest of the plans that came closest to a violation of agreement.
   private var nearMiss: (seeds: PlanSeeds, score: Int)?
 
   /// Creates batch number `index` of a search that tries `total` plans.
   init(_ index: Int, of total: Int, seed: UInt64) {
-    numbers = index * Self.size..<index * Self.size + min(Self.size, total - index * Self.size)
+    planNumbers = index * Self.size..<index * Self.size + min(Self.size, total - index * Self.size)
     var mixer: RandomSource = RandomSource(seed)
     mixer = RandomSource(mixer.seed() &+ UInt64(index))
     random = RandomSource(mixer.seed())
   }
 
-  var isOver: Bool { planCount == numbers.count || successes.count == Self.mostSuccesses }
+  var isOver: Bool { planCount == planNumbers.count || successes.count == Self.maxSuccesses }
 
   mutating func tryNextPlan(in space: SearchSpace) {
-    let number: Int = numbers.lowerBound + planCount
+    let number: Int = planNumbers.lowerBound + planCount
     let (plan, run): (Plan, PlanRun) = playPlan(number, in: space)
     planCount += 1
     stepCount += run.world.step - space.start.world.step
@@ -38,7 +38,7 @@ struct PlanBatch: Sendable {
   }
 
   private mutating func playPlan(_ number: Int, in space: SearchSpace) -> (Plan, PlanRun) {
-    if number < SearchSpace.countWithoutFaults {
+    if number < SearchSpace.faultFreePlanCount {
       let plan: Plan = space.plansWithoutFaults[number]
       return (plan, space.play(plan))
     }
@@ -48,8 +48,7 @@ struct PlanBatch: Sendable {
     let (plan, run): (Plan, PlanRun) = space.play(seeds)
     let violations: ArraySlice<Violation> = run.world.violations.dropFirst(
       space.start.world.violations.count)
-    if let score = violations.map(\.invariant.closenessToFork).max(), score >= nearMiss?.score ?? 0
-    {
+    if let score = violations.map(\.invariant.nearMissScore).max(), score >= nearMiss?.score ?? 0 {
       nearMiss = (seeds, score)
     }
     return (plan, run)
@@ -58,7 +57,7 @@ struct PlanBatch: Sendable {
 
 extension Invariant {
   /// A score that is higher for the invariants that directly imply agreement.
-  fileprivate var closenessToFork: Int {
+  fileprivate var nearMissScore: Int {
     switch self {
     case .preparedUnique, .committedSurvives, .heldOnce, .decidedSurvives: 2
     default: 1

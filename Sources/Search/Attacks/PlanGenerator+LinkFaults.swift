@@ -9,13 +9,13 @@ extension PlanGenerator {
   ///   blocked.
   mutating func addLinkFaults(in stage: Int) -> [ReplicaID] {
     // The last view rarely gets faults, so that it can commit a request.
-    let isLast: Bool = stage == viewChanges && stage > 0
+    let isLast: Bool = stage == viewChangeCount && stage > 0
     var random: RandomSource = seeds[.proposalLoss, stage]
     let backups: [ReplicaID] = opening.members.filter { $0 != opening.primary(at: stage) }
     if random.chance(isLast ? 5 : 35), !backups.isEmpty {
       let count: Int = random.number(1...max(1, settings.members.cluster.faultsTolerated + 1))
-      let missing: [ReplicaID] = random.some(random.chance(70) ? 1 : count, of: backups)
-      block(settings.protocol.proposalKind, to: missing, in: stage, &random)
+      let blockedBackups: [ReplicaID] = random.sample(random.chance(70) ? 1 : count, of: backups)
+      block(settings.protocol.proposalKind, to: blockedBackups, in: stage, &random)
     }
     addOtherLinkFault(in: stage)
     random = seeds[.voteLoss, stage]
@@ -24,10 +24,10 @@ extension PlanGenerator {
       settings.protocol.hasCertificates
       ? [.prepare, .commit] : [settings.protocol.voteKind, .commit]
     let count: Int = random.chance(50) ? 1 : random.number(0...opening.members.count / 2)
-    let informed: [ReplicaID] = random.some(count, of: opening.members)
-    let others: [ReplicaID] = opening.members.filter { !informed.contains($0) }
-    block(random.one(of: kinds), to: others, in: stage, &random)
-    return informed
+    let unblockedReplicas: [ReplicaID] = random.sample(count, of: opening.members)
+    let blockedReplicas: [ReplicaID] = opening.members.filter { !unblockedReplicas.contains($0) }
+    block(random.element(of: kinds), to: blockedReplicas, in: stage, &random)
+    return unblockedReplicas
   }
 
   /// Drops one kind of message on the links to `receivers`, or holds it back until the next view
@@ -35,17 +35,17 @@ extension PlanGenerator {
   private mutating func block(
     _ kind: Message.Kind, to receivers: [ReplicaID], in stage: Int, _ random: inout RandomSource
   ) {
-    let only: MessageFilter = MessageFilter(
+    let filter: MessageFilter = MessageFilter(
       kind, views: opening.view(at: stage)...opening.view(at: stage))
-    let ends: [Principal?] =
+    let destinations: [Principal?] =
       receivers.count == opening.members.count ? [nil] : receivers.map { .replica($0) }
-    let links: [LinkPattern] = ends.map { LinkPattern(from: nil, to: $0, only: only) }
-    guard stage < viewChanges, random.chance(20) else {
+    let links: [LinkPattern] = destinations.map { LinkPattern(from: nil, to: $0, only: filter) }
+    guard stage < viewChangeCount, random.chance(20) else {
       return add(links.map { .cut($0) }, in: stage, at: 0)
     }
     let release: TimedCommand = (
-      stage + 1, random.chance(60) ? 0 : anyTick(in: stage + 1, &random),
-      .heal(LinkPattern(from: nil, to: nil, only: only))
+      stage + 1, random.chance(60) ? 0 : randomTick(in: stage + 1, &random),
+      .heal(LinkPattern(from: nil, to: nil, only: filter))
     )
     add(links.map { (stage, 0, .holdLink($0)) } + [release])
   }
@@ -53,19 +53,19 @@ extension PlanGenerator {
   /// Sometimes drops, delays or duplicates a random kind of message from or to one replica.
   private mutating func addOtherLinkFault(in stage: Int) {
     var random: RandomSource = seeds[.otherLinkFault, stage]
-    guard random.chance(viewChanges == 0 ? 50 : 15) else { return }
-    let kind: Message.Kind = random.one(
+    guard random.chance(viewChangeCount == 0 ? 50 : 15) else { return }
+    let kind: Message.Kind = random.element(
       of: random.chance(70)
         ? settings.protocol.normalCaseKinds + settings.protocol.viewChangeKinds
         : Message.Kind.all(under: settings))
-    let sequence: SequenceNumber = random.one(of: opening.openSequences)
+    let sequence: SequenceNumber = random.element(of: opening.openSequences)
     let isVote: Bool = settings.protocol.normalCaseKinds.dropFirst().dropLast().contains(kind)
-    let only: MessageFilter = MessageFilter(
+    let filter: MessageFilter = MessageFilter(
       kind, numbers: isVote && random.chance(50) ? sequence...sequence : nil)
-    let replica: Principal = .replica(random.one(of: opening.members))
+    let replica: Principal = .replica(random.element(of: opening.members))
     let isOutgoing: Bool = kind == .reply || random.chance(40)
     let links: LinkPattern = LinkPattern(
-      from: isOutgoing ? replica : nil, to: isOutgoing ? nil : replica, only: only)
+      from: isOutgoing ? replica : nil, to: isOutgoing ? nil : replica, only: filter)
     let latency: Int = opening.run.world.configuration.mostLatency.microseconds
     let command: Command =
       switch random.below(3) {

@@ -5,47 +5,52 @@ internal import Simulation
 extension PlanGenerator {
   mutating func addRequests() {
     var random: RandomSource = seeds[.requests]
-    let first: Opening.Rival = opening.rivals[0]
-    let believed: View = opening.run.world.clients[first.name.client.index].view
-    let isMisdirected: Bool = settings.primary(of: believed) != opening.primary(at: 0)
-    let commands: [Command] = send(0, toAll: isMisdirected || (first.isSent && random.chance(20)))
+    let first: Opening.CompetingRequest = opening.competingRequests[0]
+    let clientView: View = opening.run.world.clients[first.name.client.index].view
+    let isMisdirected: Bool = settings.primary(of: clientView) != opening.primary(at: 0)
+    let commands: [Command] = sendCommands(
+      0, toAll: isMisdirected || (first.isSent && random.chance(20)))
     addMove(commands.map { (0, Plan.Action.timeouts, $0) }, isCounted: false)
-    for index in opening.rivals.indices.dropFirst() where index == 1 || viewChanges > 1 {
-      addMove(rival(index, &random), isCounted: false)
+    for index in opening.competingRequests.indices.dropFirst()
+    where index == 1 || viewChangeCount > 1 {
+      addMove(competingRequestCommands(index, &random), isCounted: false)
     }
     for _ in 0..<2 where random.chance(settings.hasFastReads ? 60 : 5) {
-      let client: ClientID = random.one(of: opening.rivals).name.client
-      let stage: Int = random.number(0...viewChanges)
+      let client: ClientID = random.element(of: opening.competingRequests).name.client
+      let stage: Int = random.number(0...viewChangeCount)
       let request: Command = .request(
         client, settings.hasFastReads ? .get(key: "x") : .append(key: "x", value: "z"))
-      addMove([(stage, anyTick(in: stage, &random), request)], isCounted: false)
+      addMove([(stage, randomTick(in: stage, &random), request)], isCounted: false)
     }
     if random.chance(3) {
-      let client: ClientID = random.one(of: opening.rivals).name.client
+      let client: ClientID = random.element(of: opening.competingRequests).name.client
       let fault: Command = .misbehaveClient(client, random.clientFault(in: opening.run.world))
       add([fault], in: 0, at: Plan.Action.beforeTimeouts)
     }
   }
 
   /// Returns the commands that deliver a competing request to the primary of a later view.
-  private func rival(_ index: Int, _ random: inout RandomSource) -> [TimedCommand] {
-    let stage: Int = min(index, viewChanges)
-    var commands: [Command] = send(index, toAll: true)
-    let way: Int = random.below(100)
-    if stage > 0, way < 25 || index > 1 {
-      let tick: Int = random.chance(50) ? Plan.Action.beforeTimeouts : anyTick(in: stage, &random)
+  private func competingRequestCommands(_ index: Int, _ random: inout RandomSource)
+    -> [TimedCommand]
+  {
+    let stage: Int = min(index, viewChangeCount)
+    var commands: [Command] = sendCommands(index, toAll: true)
+    let roll: Int = random.below(100)
+    if stage > 0, roll < 25 || index > 1 {
+      let tick: Int =
+        random.chance(50) ? Plan.Action.beforeTimeouts : randomTick(in: stage, &random)
       return commands.map { (stage, tick, $0) }
     }
     if stage > 0 {
-      let client: Principal = .client(opening.rivals[index].name.client)
-      let next: Principal = .replica(opening.primary(at: stage))
+      let client: Principal = .client(opening.competingRequests[index].name.client)
+      let laterPrimary: Principal = .replica(opening.primary(at: stage))
       commands.append(
-        .deliver(.described(.request, from: client, to: next, view: nil, sequence: nil)))
+        .deliver(.described(.request, from: client, to: laterPrimary, view: nil, sequence: nil)))
     }
-    if stage > 0, way < 80 {
-      let current: Principal = .replica(opening.primary(at: 0))
+    if stage > 0, roll < 80 {
+      let currentPrimary: Principal = .replica(opening.primary(at: 0))
       commands.insert(
-        .cut(LinkPattern(from: nil, to: current, only: MessageFilter(.request))), at: 0)
+        .cut(LinkPattern(from: nil, to: currentPrimary, only: MessageFilter(.request))), at: 0)
     }
     return commands.map { (0, Plan.Action.timeouts, $0) }
   }
@@ -54,11 +59,11 @@ extension PlanGenerator {
   ///
   /// With `toAll`, the client's timer is fired too, which sends the request to all replicas
   /// (section 4.1).
-  private func send(_ index: Int, toAll: Bool) -> [Command] {
-    let rival: Opening.Rival = opening.rivals[index]
+  private func sendCommands(_ index: Int, toAll: Bool) -> [Command] {
+    let request: Opening.CompetingRequest = opening.competingRequests[index]
     // The result of `append` shows the order of execution.
     let operation: Operation = .append(key: "x", value: ["a", "b", "c"][index])
-    return (rival.isSent ? [] : [.request(rival.name.client, operation)])
-      + (toAll ? [.fire(.client(rival.name.client), .retry)] : [])
+    return (request.isSent ? [] : [.request(request.name.client, operation)])
+      + (toAll ? [.fire(.client(request.name.client), .retry)] : [])
   }
 }

@@ -11,9 +11,9 @@ struct PlanGenerator {
   let seeds: PlanSeeds
   let opening: Opening
   let settings: Settings
-  let viewChanges: Int
+  let viewChangeCount: Int
   /// The replicas that this plan may make Byzantine.
-  private(set) var byzantine: [ReplicaID] = []
+  private(set) var byzantineReplicas: [ReplicaID] = []
   private var stages: [Plan.Stage]
   private var moveCount: Int = 0
   /// The plan's faults; some are dropped if the plan would exceed its limit on moves.
@@ -24,42 +24,42 @@ struct PlanGenerator {
 
   /// Returns the plan for `seeds`, without the preparatory commands of `opening`.
   static func plan(
-    from seeds: PlanSeeds, after opening: Opening, mostMoves: Int, mostByzantine: Int
+    from seeds: PlanSeeds, after opening: Opening, maxMoves: Int, maxByzantine: Int
   ) -> Plan {
-    let moves: Int = mostMoves - opening.moveCount
-    var generator: PlanGenerator = PlanGenerator(seeds, opening, mostViewChanges: moves)
-    generator.byzantine = generator.drawByzantineReplicas(atMost: mostByzantine)
+    let remainingMoves: Int = maxMoves - opening.moveCount
+    var generator: PlanGenerator = PlanGenerator(seeds, opening, maxViewChanges: remainingMoves)
+    generator.byzantineReplicas = generator.drawByzantineReplicas(atMost: maxByzantine)
     generator.addRequests()
-    generator.addMisbehaviours()
-    var informed: [ReplicaID] = []
-    for stage in 0...generator.viewChanges {
-      if stage > 0 { generator.addViewChange(to: stage, informed: informed) }
-      informed = generator.addLinkFaults(in: stage)
+    generator.addByzantineFaults()
+    var unblockedReplicas: [ReplicaID] = []
+    for stage in 0...generator.viewChangeCount {
+      if stage > 0 { generator.addViewChange(to: stage, unblockedReplicas: unblockedReplicas) }
+      unblockedReplicas = generator.addLinkFaults(in: stage)
       generator.addRestarts(in: stage)
       generator.addConflictingMessages(in: stage)
     }
-    return generator.plan(mostFaults: moves - generator.viewChanges)
+    return generator.plan(maxFaults: remainingMoves - generator.viewChangeCount)
   }
 
-  private init(_ seeds: PlanSeeds, _ opening: Opening, mostViewChanges: Int) {
+  private init(_ seeds: PlanSeeds, _ opening: Opening, maxViewChanges: Int) {
     (self.seeds, self.opening, settings) = (seeds, opening, opening.run.world.settings)
-    var random: RandomSource = seeds[.length]
+    var random: RandomSource = seeds[.viewChangeCount]
     let count: Int =
       switch random.below(100) {
       case ..<15: 0
       case ..<65: 1
       case ..<92: 2
       case ..<98: 3
-      default: random.number(0...mostViewChanges)
+      default: random.number(0...maxViewChanges)
       }
-    viewChanges = min(count, mostViewChanges)
-    stages = Array(repeating: Plan.Stage(), count: viewChanges + 1)
-    if random.chance(5) { stages[viewChanges].end = .afterTimeouts(2) }
+    viewChangeCount = min(count, maxViewChanges)
+    stages = Array(repeating: Plan.Stage(), count: viewChangeCount + 1)
+    if random.chance(5) { stages[viewChangeCount].end = .afterTimeouts(2) }
   }
 
-  private func plan(mostFaults: Int) -> Plan {
+  private func plan(maxFaults: Int) -> Plan {
     var random: RandomSource = seeds[.excessMoves]
-    let dropped: [Plan.Move] = random.some(faults.count - mostFaults, of: faults)
+    let dropped: [Plan.Move] = random.sample(faults.count - maxFaults, of: faults)
     var plan: Plan = Plan(stages: stages).filter { !dropped.contains($0.move) }
     for index in plan.stages.indices { plan.stages[index].actions.sort { $0.tick < $1.tick } }
     return plan
@@ -91,7 +91,7 @@ struct PlanGenerator {
   }
 
   /// Returns a random tick at which the stage may still have messages in flight.
-  func anyTick(in stage: Int, _ random: inout RandomSource) -> Int {
+  func randomTick(in stage: Int, _ random: inout RandomSource) -> Int {
     random.number(0...(stage == 0 ? 7 : 11))
   }
 
@@ -103,30 +103,30 @@ struct PlanGenerator {
   ///   - stage: The stage of the new view.
   ///   - unblockedReplicas: The only replicas that received all votes of the old view. The view
   ///     change is most likely to go wrong if one of them is cut off.
-  private mutating func addViewChange(to stage: Int, informed: [ReplicaID]) {
+  private mutating func addViewChange(to stage: Int, unblockedReplicas: [ReplicaID]) {
     let (view, primary): (View, ReplicaID) = (opening.view(at: stage), opening.primary(at: stage))
     var candidates: [ReplicaID] = opening.members.filter { $0 != primary }
-    var random: RandomSource = seeds[.exclusion, stage]
+    var random: RandomSource = seeds[.excludedReplica, stage]
     if random.chance(75), !candidates.isEmpty {
-      let likely: [ReplicaID] = informed.filter(candidates.contains)
-      let excluded: ReplicaID = random.one(
-        of: likely.isEmpty || random.chance(40) ? candidates : likely)
+      let preferredCandidates: [ReplicaID] = unblockedReplicas.filter(candidates.contains)
+      let excluded: ReplicaID = random.element(
+        of: preferredCandidates.isEmpty || random.chance(40) ? candidates : preferredCandidates)
       let isIsolated: Bool = random.chance(70)
-      let only: MessageFilter = MessageFilter(
+      let filter: MessageFilter = MessageFilter(
         isIsolated ? nil : settings.protocol.viewChangeVoteKind, views: view...view)
       let links: LinkPattern = LinkPattern(
-        from: .replica(excluded), to: nil, bothWays: isIsolated, only: only)
+        from: .replica(excluded), to: nil, bothWays: isIsolated, only: filter)
       add([.cut(links)], in: stage, at: Plan.Action.beforeTimeouts)
       if isIsolated { candidates.removeAll { $0 == excluded } }
     }
     random = seeds[.timeouts, stage]
-    if random.chance(25) { stages[stage - 1].end = .atTick(anyTick(in: stage - 1, &random)) }
+    if random.chance(25) { stages[stage - 1].end = .atTick(randomTick(in: stage - 1, &random)) }
     // In Multi-Paxos each replica that times out would start a ballot of its own.
     let timedOut: [ReplicaID] =
       settings.protocol.hasBallots
       ? [primary]
-      : random.some(
-        random.chance(50) ? settings.members.cluster.weak : .max,
+      : random.sample(
+        random.chance(50) ? settings.members.cluster.weakQuorum : .max,
         of: (candidates + [primary]).sorted())
     addMove(
       timedOut.map { (stage, Plan.Action.timeouts, .fire(.replica($0), .viewChange)) },
@@ -135,17 +135,17 @@ struct PlanGenerator {
 
   /// Sometimes restarts up to three replicas in turn, or crashes one replica permanently.
   private mutating func addRestarts(in stage: Int) {
-    guard byzantine.count < settings.members.cluster.faultsTolerated else { return }
+    guard byzantineReplicas.count < settings.members.cluster.faultsTolerated else { return }
     var random: RandomSource = seeds[.restarts, stage]
     if random.chance(3) {
-      let tick: Int = anyTick(in: stage, &random)
-      return add([.crash(random.one(of: opening.members))], in: stage, at: tick)
+      let tick: Int = randomTick(in: stage, &random)
+      return add([.crash(random.element(of: opening.members))], in: stage, at: tick)
     }
     guard random.chance(stage == 0 ? 8 : 45) else { return }
     let tick: Int =
       stage == 0 || random.chance(20)
-      ? anyTick(in: stage, &random) : random.one(of: [Plan.Action.beforeTimeouts, 0])
-    for replica in random.some(random.one(of: [1, 2, 2, 3]), of: opening.members) {
+      ? randomTick(in: stage, &random) : random.element(of: [Plan.Action.beforeTimeouts, 0])
+    for replica in random.sample(random.element(of: [1, 2, 2, 3]), of: opening.members) {
       // Only a protocol with recovery tolerates a lost disk.
       let losesDisk: Bool = settings.protocol.hasRecovery && random.chance(50)
       add(

@@ -9,7 +9,7 @@ struct PlanRun: Sendable {
   /// The commands performed so far, including those that advance time.
   private(set) var steps: [Attack.Step] = []
   /// The actions that were not skipped.
-  private(set) var performed: [Plan.Action] = []
+  private(set) var performedActions: [Plan.Action] = []
   private var hasReachedGoal: Bool = false
   /// Whether a stage exceeded its event limit, which can happen under heavy load or with rules
   /// disabled.
@@ -17,24 +17,24 @@ struct PlanRun: Sendable {
 
   private let goal: Condition
   /// The limit on simultaneously faulty replicas; f applies instead if it is larger.
-  private let mostFaulty: Int
+  private let maxFaulty: Int
   private let faultyAtStart: Int
   /// The step at which the current stage is abandoned.
-  private var lastStep: Int = .max
+  private var stepLimit: Int = .max
 
   /// The longest wait for the network to go quiet, which is enough for a view change and one
   /// request.
-  private static let mostTicksUntilQuiet: Int = 24
+  private static let maxTicksUntilQuiet: Int = 24
 
-  init(from world: World, goal: Condition, mostFaulty: Int) {
+  init(from world: World, goal: Condition, maxFaulty: Int) {
     self.world = world.trialCopy(for: goal)
-    (self.goal, self.mostFaulty, faultyAtStart) = (goal, mostFaulty, world.faultCount)
+    (self.goal, self.maxFaulty, faultyAtStart) = (goal, maxFaulty, world.faultCount)
   }
 
   /// Whether the goal holds, and a reconfiguration has not left too many faulty members.
   var isSuccess: Bool { hasReachedGoal && world.faultCount <= max(faultLimit, faultyAtStart) }
 
-  private var faultLimit: Int { max(mostFaulty, world.cluster.faultsTolerated) }
+  private var faultLimit: Int { max(maxFaulty, world.cluster.faultsTolerated) }
   private var isOver: Bool { hasReachedGoal || isAbandoned }
   private var tickLength: Int { (world.configuration.mostLatency.microseconds + 1) / 2 }
 
@@ -45,7 +45,7 @@ struct PlanRun: Sendable {
 
   private mutating func play(_ stage: Plan.Stage) {
     let size: Int = world.cluster.replicaCount
-    lastStep = world.step + max(1_000, 50 * size * size)
+    stepLimit = world.step + max(1_000, 50 * size * size)
     var tick: Int = 0
     for action in stage.actions {
       run(microseconds: (action.tick - tick) * tickLength)
@@ -55,7 +55,7 @@ struct PlanRun: Sendable {
     let timeout: Int = world.settings.viewChangeTimeout.microseconds
     switch stage.end {
     case .whenQuiet: runUntilQuiet()
-    case .atTick(let last): run(microseconds: (last - tick) * tickLength)
+    case .atTick(let lastTick): run(microseconds: (lastTick - tick) * tickLength)
     case .afterTimeouts(let count): run(microseconds: count * timeout)
     case .whenAnswered:
       runUntilQuiet()
@@ -68,8 +68,8 @@ struct PlanRun: Sendable {
 
   private mutating func perform(_ action: Plan.Action) {
     guard !isOver, isAllowed(action), (try? world.perform(action.command)) != nil else { return }
-    performed.append(action)
-    steps.append(Attack.Step(action.command, move: action.move.id))
+    performedActions.append(action)
+    steps.append(Attack.Step(action.command, moveID: action.move.id))
     hasReachedGoal = world.holds(goal)
   }
 
@@ -83,7 +83,7 @@ struct PlanRun: Sendable {
   }
 
   private mutating func runUntilQuiet() {
-    for _ in 0..<Self.mostTicksUntilQuiet {
+    for _ in 0..<Self.maxTicksUntilQuiet {
       guard !isOver, world.hasImminentMessage else { return }
       run(microseconds: tickLength)
     }
@@ -95,17 +95,18 @@ struct PlanRun: Sendable {
     var total: Duration = Duration(microseconds: microseconds)
     let end: Instant = world.now + total
     let result: World.StopReason = world.processEvents(
-      dueBy: end, orUntil: goal, mostEvents: lastStep - world.step)
+      dueBy: end, orUntil: goal, maxEvents: stepLimit - world.step)
     isAbandoned = result == .usedAllEvents
     guard !isAbandoned else { return }
     if result == .noEventDue { world.wait(until: end) }
-    if case .run(let earlier)? = steps.last?.command {
-      total = Duration(microseconds: earlier.microseconds + microseconds)
+    if case .run(let previousDuration)? = steps.last?.command {
+      total = Duration(microseconds: previousDuration.microseconds + microseconds)
       steps.removeLast()
     }
     if result == .reachedGoal {
       hasReachedGoal = true
-      steps.append(Attack.Step(.runUntil(goal, within: total > World.patience ? total : nil)))
+      steps.append(
+        Attack.Step(.runUntil(goal, within: total > World.defaultRunTimeLimit ? total : nil)))
     } else {
       hasReachedGoal = world.holds(goal)
       steps.append(Attack.Step(.run(total)))

@@ -4,8 +4,9 @@
 struct PlanSeeds: Hashable, Sendable {
   /// A random decision that has its own seed, either for the whole plan or for each view.
   enum Decision: Int, CaseIterable {
-    case opening, length, requests, byzantineReplicas, misbehaviour, excessMoves
-    case proposalLoss, voteLoss, otherLinkFault, exclusion, timeouts, restarts, sides, forgery
+    case opening, viewChangeCount, requests, byzantineReplicas, byzantineFaults, excessMoves
+    case proposalLoss, voteLoss, otherLinkFault, excludedReplica, timeouts, restarts,
+      requestAssignments, forgery
   }
 
   private var seeds: [UInt64]

@@ -15,7 +15,7 @@ package struct SearchLimits: Hashable, Sendable {
 
   package static let defaultMoves: Int = 6
   package static let defaultSeconds: Int = 10
-  package static let mostMoves: Int = 30
+  package static let maxMoves: Int = 30
 
   package init(
     byzantine: Int? = nil, moves: Int? = nil, plans: Int? = nil, seconds: Int? = nil,
@@ -45,9 +45,9 @@ package struct SearchLimits: Hashable, Sendable {
       throw CommandError(
         "a search of \(plans) plans cannot find anything", help: "allow at least 1")
     }
-    guard (1...Self.mostMoves).contains(moves) else {
+    guard (1...Self.maxMoves).contains(moves) else {
       throw CommandError(
-        "a plan cannot have \(moves) moves", help: "allow 1 to \(Self.mostMoves)")
+        "a plan cannot have \(moves) moves", help: "allow 1 to \(Self.maxMoves)")
     }
     let size: Int = world.cluster.replicaCount
     if let byzantine, !(0...size).contains(byzantine) {

@@ -7,18 +7,18 @@ struct SearchSpace: Sendable {
   /// The initial run, in which no plan has been played yet.
   let start: PlanRun
   let seed: UInt64
-  private let mostMoves: Int
-  private let mostByzantine: Int
+  private let maxMoves: Int
+  private let maxByzantine: Int
   private let openings: [RandomSource.WeightedChoice<Opening>]
 
   init(for goal: Condition, from world: World, limits: SearchLimits) {
-    (self.goal, seed, mostMoves) = (goal, limits.seed, limits.moves)
-    mostByzantine = limits.byzantineReplicas(in: world)
-    start = PlanRun(from: world, goal: goal, mostFaulty: mostByzantine)
-    openings = Opening.all(after: start, mostMoves: mostMoves)
+    (self.goal, seed, maxMoves) = (goal, limits.seed, limits.moves)
+    maxByzantine = limits.byzantineReplicas(in: world)
+    start = PlanRun(from: world, goal: goal, maxFaulty: maxByzantine)
+    openings = Opening.all(after: start, maxMoves: maxMoves)
   }
 
-  static let countWithoutFaults: Int = 2
+  static let faultFreePlanCount: Int = 2
 
   /// The first plans, which contain no faults: the goal may only need time, or many requests.
   var plansWithoutFaults: [Plan] {
@@ -33,7 +33,7 @@ struct SearchSpace: Sendable {
     var random: RandomSource = seeds[.opening]
     let opening: Opening = random.draw(from: openings)
     let plan: Plan = PlanGenerator.plan(
-      from: seeds, after: opening, mostMoves: mostMoves, mostByzantine: mostByzantine)
+      from: seeds, after: opening, maxMoves: maxMoves, maxByzantine: maxByzantine)
     var run: PlanRun = opening.run
     run.play(plan)
     return (Plan(stages: opening.preparations.stages + plan.stages), run)

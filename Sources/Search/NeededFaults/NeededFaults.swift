@@ -22,7 +22,7 @@ package struct NeededFaults: Sendable {
   package private(set) var isOver: Bool = false
 
   private let start: World
-  private var recorded: RecordedRun
+  private var recordedRun: RecordedRun
   /// The replay in progress; nil while the original branch is still being recorded.
   private var replay: PartialReplay?
   /// The minimiser of fault indices; nil until the replay with all faults has met the condition.
@@ -34,18 +34,18 @@ package struct NeededFaults: Sendable {
   /// - Throws: `CommandError` if the condition is invalid for this simulation.
   package init(for condition: Condition, in history: History) throws(CommandError) {
     try history.world.require(.faultInjection)
-    try history.world.resolve(condition)
+    try history.world.validate(condition)
     self.condition = condition
     start = World(history.world.configuration).trialCopy(for: condition)
-    let last: Int = history.world.holds(condition) ? history.step : history.end
-    recorded = RecordedRun(history.recordedActions(upTo: last), from: start)
+    let lastStep: Int = history.world.holds(condition) ? history.step : history.end
+    recordedRun = RecordedRun(history.recordedActions(upTo: lastStep), from: start)
   }
 
   /// All faults of the branch, in order.
   package var faults: [Fault] {
-    let needed: Set<Int> = Set(debugger?.kept ?? faultIndices)
+    let needed: Set<Int> = Set(debugger?.shortestPassing ?? faultIndices)
     return faultIndices.compactMap { index in
-      let entry: RecordedRun.Entry = recorded.entries[index]
+      let entry: RecordedRun.Entry = recordedRun.entries[index]
       return entry.command.map {
         Fault(step: entry.step, command: $0, isNeeded: needed.contains(index))
       }
@@ -53,7 +53,7 @@ package struct NeededFaults: Sendable {
   }
 
   private var faultIndices: [Int] {
-    recorded.entries.indices.filter { recorded.entries[$0].command?.isFault ?? false }
+    recordedRun.entries.indices.filter { recordedRun.entries[$0].command?.isFault ?? false }
   }
 
   /// Advances the search by about `steps` simulation steps.
@@ -62,7 +62,7 @@ package struct NeededFaults: Sendable {
   package mutating func proceed(for steps: Int) throws(CommandError) {
     guard !isOver else { return }
     guard replay != nil else {
-      if recorded.proceed(for: steps) { beginReplay(keeping: faultIndices, grace: .seconds(0)) }
+      if recordedRun.proceed(for: steps) { beginReplay(keeping: faultIndices, grace: .seconds(0)) }
       return
     }
     replay?.proceed(for: steps)
@@ -93,7 +93,7 @@ package struct NeededFaults: Sendable {
 
   private mutating func beginReplay(keeping faults: [Int], grace: Duration) {
     replay = PartialReplay(
-      recorded.entries, leavingOut: Set(faultIndices).subtracting(faults), from: start,
+      recordedRun.entries, leavingOut: Set(faultIndices).subtracting(faults), from: start,
       until: condition, grace: grace)
   }
 }

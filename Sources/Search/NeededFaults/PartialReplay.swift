@@ -9,17 +9,17 @@ struct PartialReplay: Sendable {
   /// The indices of the entries whose faults were performed.
   private(set) var usedFaults: [Int] = []
   /// The recorded commands that were skipped because they are invalid in this replay.
-  private(set) var inapplicable: [Command] = []
+  private(set) var skippedCommands: [Command] = []
   /// Whether the condition was met; nil until the replay is over.
   private(set) var result: Bool?
 
   private var world: World
   private let entries: [RecordedRun.Entry]
-  private let leftOut: Set<Int>
+  private let omittedIndices: Set<Int>
   private let condition: Condition?
   /// Whether the condition is checked only at the end of the run, because it already holds at the
   /// start.
-  private let countsOnlyAtEnd: Bool
+  private let checksOnlyAtEnd: Bool
   /// How long the replay continues after the last entry, because removing faults changes the
   /// timing.
   private let grace: Duration
@@ -27,48 +27,48 @@ struct PartialReplay: Sendable {
   private var hasLeftOutFault: Bool = false
 
   init(
-    _ entries: [RecordedRun.Entry], leavingOut leftOut: Set<Int>, from start: World,
+    _ entries: [RecordedRun.Entry], leavingOut omittedIndices: Set<Int>, from start: World,
     until condition: Condition? = nil, grace: Duration = .seconds(0)
   ) {
-    (self.entries, self.leftOut, world) = (entries, leftOut, start)
-    (self.condition, countsOnlyAtEnd, self.grace) = (
+    (self.entries, self.omittedIndices, world) = (entries, omittedIndices, start)
+    (self.condition, checksOnlyAtEnd, self.grace) = (
       condition, condition.map(start.holds) ?? true, grace
     )
   }
 
   /// Advances the replay by about `steps` simulation steps.
   mutating func proceed(for steps: Int) {
-    let last: Int = commands.count + steps
-    while result == nil, commands.count < last {
-      guard index < entries.count else { return finish(mostEvents: last - commands.count) }
+    let commandLimit: Int = commands.count + steps
+    while result == nil, commands.count < commandLimit {
+      guard index < entries.count else { return finish(maxEvents: commandLimit - commands.count) }
       let entry: RecordedRun.Entry = entries[index]
       let bound: Instant =
         entry.eventsBefore == 0 && entry.time > world.now
         ? entry.time : Instant(microseconds: entry.time.microseconds - 1)
-      guard run(to: bound, mostEvents: last - commands.count) == .noEventDue else { return }
-      guard run(to: entry.time, mostEvents: entry.eventsBefore) != .reachedGoal else { return }
+      guard run(to: bound, maxEvents: commandLimit - commands.count) == .noEventDue else { return }
+      guard run(to: entry.time, maxEvents: entry.eventsBefore) != .reachedGoal else { return }
       wait(until: entry.time)
       if result == nil { perform(entry) }
       index += 1
     }
   }
 
-  private mutating func finish(mostEvents: Int) {
-    guard !countsOnlyAtEnd, grace > .seconds(0), let end = entries.last?.time else {
+  private mutating func finish(maxEvents: Int) {
+    guard !checksOnlyAtEnd, grace > .seconds(0), let end = entries.last?.time else {
       result = condition.map(world.holds) ?? true
       return
     }
-    if run(to: end + grace, mostEvents: mostEvents) == .noEventDue { result = false }
+    if run(to: end + grace, maxEvents: maxEvents) == .noEventDue { result = false }
   }
 
   private mutating func perform(_ entry: RecordedRun.Entry) {
-    guard let command = hasLeftOutFault ? entry.described : entry.command else { return }
-    guard !leftOut.contains(index) else {
+    guard let command = hasLeftOutFault ? entry.describedCommand : entry.command else { return }
+    guard !omittedIndices.contains(index) else {
       hasLeftOutFault = true
       return
     }
     guard !hasLeftOutFault || stillApplies(command, of: entry), (try? world.perform(command)) != nil
-    else { return inapplicable.append(command) }
+    else { return skippedCommands.append(command) }
     commands.append(command)
     if command.isFault { usedFaults.append(index) }
     checkCondition()
@@ -79,18 +79,21 @@ struct PartialReplay: Sendable {
   /// There may be no link to heal, and a message ID may belong to a different message.
   private func stillApplies(_ command: Command, of entry: RecordedRun.Entry) -> Bool {
     if case .heal = command { return !world.networkFaults.isEmpty }
-    guard let reference = command.reference, case .number = reference, let meant = entry.copy else {
+    guard let reference = command.reference, case .number = reference,
+      let recordedEnvelope = entry.envelope
+    else {
       return true
     }
-    guard let found = try? world.envelope(reference) else { return false }
-    return found.link == meant.link && found.message.kind == meant.message.kind
+    guard let envelope = try? world.envelope(reference) else { return false }
+    return envelope.link == recordedEnvelope.link
+      && envelope.message.kind == recordedEnvelope.message.kind
   }
 
-  private mutating func run(to end: Instant, mostEvents: Int) -> World.StopReason {
-    let before: Int = world.step
+  private mutating func run(to end: Instant, maxEvents: Int) -> World.StopReason {
+    let startStep: Int = world.step
     let reason: World.StopReason = world.processEvents(
-      dueBy: end, orUntil: countsOnlyAtEnd ? nil : condition, mostEvents: mostEvents)
-    commands += Array(repeating: .step, count: world.step - before)
+      dueBy: end, orUntil: checksOnlyAtEnd ? nil : condition, maxEvents: maxEvents)
+    commands += Array(repeating: .step, count: world.step - startStep)
     if reason == .reachedGoal { result = true }
     return reason
   }
@@ -103,7 +106,7 @@ struct PartialReplay: Sendable {
   }
 
   private mutating func checkCondition() {
-    if !countsOnlyAtEnd, let condition, world.holds(condition) { result = true }
+    if !checksOnlyAtEnd, let condition, world.holds(condition) { result = true }
   }
 }
 

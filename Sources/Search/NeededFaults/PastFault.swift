@@ -21,9 +21,9 @@ package struct PastFault: Hashable, Sendable {
     }
   }
 
-  private func isContinued(by command: Command, at next: Int) -> Bool {
-    guard next == step + commands.count, case .cut(let first) = commands[0],
-      let kind = first.only.kind
+  private func isContinued(by command: Command, at commandStep: Int) -> Bool {
+    guard commandStep == step + commands.count, case .cut(let firstPattern) = commands[0],
+      let kind = firstPattern.only.kind
     else { return false }
     return switch command {
     case .cut(let pattern), .each(.drop, let pattern): pattern.only.kind == kind

@@ -13,7 +13,7 @@ struct RecordedRun: Sendable {
   /// The steps of the branch that were waits or skipped commands, which `world` does not count.
   private var emptySteps: Int = 0
   /// The number of events at the current simulated time since the last entry.
-  private var eventsNow: Int = 0
+  private var eventsAtCurrentTime: Int = 0
 
   /// A command, the end of a wait, or the end of the run.
   struct Entry: Sendable {
@@ -25,9 +25,9 @@ struct RecordedRun: Sendable {
     let command: Command?
     /// The command with messages identified by content, because message IDs change when a fault is
     /// left out.
-    let described: Command?
+    let describedCommand: Command?
     /// The in-flight message that the command referred to, if any.
-    let copy: Envelope?
+    let envelope: Envelope?
   }
 
   init(_ actions: [RecordedAction], from start: World) {
@@ -40,12 +40,12 @@ struct RecordedRun: Sendable {
       switch actions.popLast() {
       case .steps(let count):
         if count > 1 { actions.append(.steps(count - 1)) }
-        let before: Instant = world.now
+        let previousTime: Instant = world.now
         _ = try? world.perform(.step)
-        eventsNow = world.now == before ? eventsNow + 1 : 1
+        eventsAtCurrentTime = world.now == previousTime ? eventsAtCurrentTime + 1 : 1
       case .wait(let duration):
         world.wait(until: world.now + duration)
-        eventsNow = 0
+        eventsAtCurrentTime = 0
         record(nil)
       case .command(let command):
         record(command)
@@ -63,9 +63,9 @@ struct RecordedRun: Sendable {
     if command == nil { emptySteps += 1 }
     entries.append(
       Entry(
-        time: world.now, eventsBefore: eventsNow, step: world.step + emptySteps + 1,
-        command: command, described: command?.described(in: world),
-        copy: command?.reference.flatMap { try? world.envelope($0) }))
-    eventsNow = 0
+        time: world.now, eventsBefore: eventsAtCurrentTime, step: world.step + emptySteps + 1,
+        command: command, describedCommand: command?.withMessageDescriptions(in: world),
+        envelope: command?.reference.flatMap { try? world.envelope($0) }))
+    eventsAtCurrentTime = 0
   }
 }

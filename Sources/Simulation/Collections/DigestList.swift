@@ -5,7 +5,7 @@ public import PBFT
 /// Finding a digest's index needs no linear search. Copies of the list share unchanged storage.
 public struct DigestList: Sendable {
   private var digests = ChunkedList<Digest>()
-  private var places = PositionIndex()
+  private var positions = PositionIndex()
 
   public init() {}
 
@@ -16,18 +16,18 @@ public struct DigestList: Sendable {
   public mutating func insert(_ digest: Digest) -> Bool {
     if firstIndex(of: digest) != nil { return false }
     digests.append(digest)
-    places.append { digests[$0].first }
+    positions.append { digests[$0].first }
     return true
   }
 
   /// Returns the zero-based index of a digest, or nil if it is not in the list.
   public func firstIndex(of digest: Digest) -> Int? {
-    places.first(digest.first) { digests[$0] == digest }
+    positions.first(digest.first) { digests[$0] == digest }
   }
 
   /// Returns the index of the first digest that begins with the given eight bytes.
-  public func firstIndex(beginning first: UInt64) -> Int? {
-    places.first(first) { digests[$0].first == first }
+  public func firstIndex(beginning leadingBytes: UInt64) -> Int? {
+    positions.first(leadingBytes) { digests[$0].first == leadingBytes }
   }
 }
 
@@ -38,7 +38,7 @@ extension DigestList: RandomAccessCollection {
 }
 
 extension DigestList: Hashable {
-  public static func == (one: Self, other: Self) -> Bool { one.digests == other.digests }
+  public static func == (lhs: Self, rhs: Self) -> Bool { lhs.digests == rhs.digests }
 
   public func hash(into hasher: inout Hasher) {
     hasher.combine(count)

@@ -271,7 +271,7 @@ public struct Forgery: Hashable, Sendable {
   public let to: Principal
   /// The number of replica IDs that a forgery can claim as its sender, which is the size of the
   /// largest cluster.
-  public static let nameCount = Cluster.sizes.max() ?? 0
+  public static let claimableIDCount = Cluster.sizes.max() ?? 0
 
   /// `as R2`: the claimed sender, which may be a non-member such as R9; nil means the real sender.
   public let claim: ReplicaID?

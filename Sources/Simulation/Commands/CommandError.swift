@@ -16,9 +16,9 @@ public struct CommandError: Error, Hashable, Sendable, CustomStringConvertible {
 /// Repeats a lookup that succeeded when the command was validated, and traps if it throws.
 ///
 /// The simulation must not have changed since the validation.
-func checked<Value>(_ find: @autoclosure () throws(CommandError) -> Value) -> Value {
+func assumingValidated<Value>(_ lookup: @autoclosure () throws(CommandError) -> Value) -> Value {
   do throws(CommandError) {
-    return try find()
+    return try lookup()
   } catch {
     preconditionFailure("it was checked, and is refused now: \(error)")
   }

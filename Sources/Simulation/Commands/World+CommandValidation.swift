@@ -6,9 +6,9 @@ extension World {
     try checkProtocolSupport(command)
     switch command {
     case .step, .run: break
-    case .runUntil(let condition, _): try resolve(condition)
-    case .deliver(let reference), .drop(let reference): _ = try place(of: reference)
-    case .duplicate(let reference): _ = try findOrRecall(reference)
+    case .runUntil(let condition, _): try validate(condition)
+    case .deliver(let reference), .drop(let reference): _ = try slot(of: reference)
+    case .duplicate(let reference): _ = try findInFlightOrDelivered(reference)
     case .alter(let reference, let alteration): try check(alteration, of: reference)
     case .each(let action, let pattern): try check(action.command(on: .described(pattern)))
     case .ifAny(let inner): try checkIfAny(inner)
@@ -45,16 +45,16 @@ extension World {
       }
     case .corruptState(let replica): try checkIsUp(replica)
     case .fire(let owner, let name): try check(owner, fires: name)
-    case .spreadTimers(let distance): try checkSpread(by: distance)
+    case .spreadTimers(let gap): try checkSpread(by: gap)
     case .delay, .jitter, .holdLink, .cut, .lose, .duplicateLink, .heal, .partition, .timeout:
       try checkNetwork(command)
     case .rule(let rule, let isOn): try check(rule, isOn: isOn)
     case .silence, .equivocate, .misbehave, .honest, .forge: try checkFaultCommand(command)
     case .twin(let replica, let groups): try checkTwin(replica, groups)
-    case .misbehaveClient(let client, let misconduct):
+    case .misbehaveClient(let client, let fault):
       try check(.client(client))
-      if let refusal = misconduct.obstacle(under: settings) { throw refusal }
-      switch misconduct {
+      if let error = fault.validationError(under: settings) { throw error }
+      switch fault {
       case .badMAC(let receivers): for replica in receivers { try check(.replica(replica)) }
       case .onlyTo(let replica): try check(.replica(replica))
       case .slow(let duration) where duration > .seconds(3_600):
@@ -162,10 +162,10 @@ extension World {
       case .members: []
       }
     if case .members(let change) = operation { try check(change) }
-    for text in texts where text.utf8.count > Operation.longestText {
+    for text in texts where text.utf8.count > Operation.maxTextLength {
       throw CommandError(
         "a key or value of \(text.utf8.count) bytes is too long",
-        help: "the limit is \(Operation.longestText) bytes")
+        help: "the limit is \(Operation.maxTextLength) bytes")
     }
   }
 }
@@ -174,7 +174,7 @@ extension World {
 extension World {
   /// Returns the error that validation of the command would currently throw, or nil if the command
   /// is valid.
-  public func obstacle(to command: Command) -> CommandError? {
+  public func validationError(for command: Command) -> CommandError? {
     do throws(CommandError) {
       try check(command)
       return nil

@@ -3,9 +3,9 @@ public import PBFT
 /// The single entry point for all user commands.
 extension World {
   /// The limit on simulated time for a `run until` that has no `within` clause.
-  public static let patience = Duration.seconds(600)
+  public static let defaultRunTimeLimit = Duration.seconds(600)
   /// The limit on the number of events for a `run until` that has no `within` clause.
-  public static let patienceInEvents = 100_000
+  public static let defaultRunEventLimit = 100_000
 
   /// Performs a command and returns the resulting trace events.
   ///
@@ -28,27 +28,27 @@ extension World {
       while let due = nextDue, due <= end { _ = processNextEvent(&traceEvents) }
       wait(until: end)
     case .runUntil(let condition, let limit):
-      try resolve(condition)
-      let end = now + (limit ?? Self.patience)
-      let last = limit == nil ? step + Self.patienceInEvents : .max
+      try validate(condition)
+      let end = now + (limit ?? Self.defaultRunTimeLimit)
+      let lastStep = limit == nil ? step + Self.defaultRunEventLimit : .max
       var counts = SentMessageCounts()
       while !holds(condition, &counts) {
-        if step >= last { throw Self.tooManyEvents }
+        if step >= lastStep { throw Self.tooManyEvents }
         guard let due = nextDue, due <= end else {
-          throw Self.timedOut(nextDue == nil, limit ?? Self.patience)
+          throw Self.timedOut(nextDue == nil, limit ?? Self.defaultRunTimeLimit)
         }
         _ = processNextEvent(&traceEvents)
       }
     default:
       for single in singleDeliveries(of: command) ?? [command] {
-        try performOne(single, &traceEvents)
+        try performSingleStep(single, &traceEvents)
       }
     }
     return traceEvents
   }
 
   static let tooManyEvents = CommandError(
-    "the condition did not become true within \(patienceInEvents) events",
+    "the condition did not become true within \(defaultRunEventLimit) events",
     help: "use `within` to allow more time")
 
   static func timedOut(_ isIdle: Bool, _ limit: Duration) -> CommandError {
@@ -68,7 +68,7 @@ extension World {
   package mutating func wait(until instant: Instant) { now = max(now, instant) }
 
   /// Performs a command that takes exactly one simulation step.
-  mutating func performOne(
+  mutating func performSingleStep(
     _ command: Command, _ traceEvents: inout [TraceEvent]
   ) throws(CommandError) {
     if case .step = command {
@@ -99,16 +99,16 @@ extension World {
     case .restartEmpty(let replica): restartEmpty(replica, &traceEvents)
     case .corruptState(let replica): corruptState(of: replica, &traceEvents)
     case .fire(let owner, let name): fireNow(owner, name, &traceEvents)
-    case .spreadTimers(let distance): spreadTimers(by: distance, &traceEvents)
+    case .spreadTimers(let gap): spreadTimers(by: gap, &traceEvents)
     case .delay, .jitter, .holdLink, .cut, .lose, .duplicateLink, .heal, .partition, .timeout:
       performOnLinks(command, &traceEvents)
-    case .rule(let rule, let isOn): change(rule, isOn: isOn, command, &traceEvents)
+    case .rule(let rule, let isOn): setRule(rule, isOn: isOn, command, &traceEvents)
     case .silence(let replica):
       misbehave(replica, .silence, command, &traceEvents)
     case .equivocate(let replica, let plan):
       misbehave(replica, .equivocation(plan), command, &traceEvents)
-    case .misbehave(let replica, let misconduct):
-      misbehave(replica, .misconduct(misconduct), command, &traceEvents)
+    case .misbehave(let replica, let fault):
+      misbehave(replica, .misconduct(fault), command, &traceEvents)
     case .twin(let replica, let groups):
       makeTwin(replica, groups)
       emit(.fault(command), &traceEvents)
@@ -116,8 +116,8 @@ extension World {
       endTwin(replica, &traceEvents)
       removeFaults(replica)
       emit(.fault(command), &traceEvents)
-    case .misbehaveClient(let client, let misconduct):
-      clientFaults[client.index] = misconduct
+    case .misbehaveClient(let client, let fault):
+      clientFaults[client.index] = fault
       invariantChecker.service.markFaulty(client)
       emit(.fault(command), &traceEvents)
     case .honestClient(let client):
@@ -137,17 +137,17 @@ extension World {
   }
 
   private mutating func setLoad(_ interval: Duration?) {
-    eventQueue.cancel(loadTimer)
+    eventQueue.cancel(loadTimerSlot)
     load = interval.map { Load(interval: $0) }
-    if let interval { eventQueue.set(loadTimer, nil, due: now + interval) }
+    if let interval { eventQueue.set(loadTimerSlot, nil, due: now + interval) }
   }
 
   /// Submits the next request of the periodic load, using each client in turn.
-  mutating func loadNext(_ traceEvents: inout [TraceEvent]) {
+  mutating func submitNextLoadRequest(_ traceEvents: inout [TraceEvent]) {
     guard var load else { return }
     let client = clients[load.next % configuration.clientCount].id
     load.next += 1
-    eventQueue.set(loadTimer, nil, due: now + load.interval)
+    eventQueue.set(loadTimerSlot, nil, due: now + load.interval)
     self.load = load
     // Skip a client that is still waiting for a reply.
     guard clients[client.index].outstanding == nil else { return }
@@ -158,18 +158,18 @@ extension World {
 
   private mutating func crash(_ replica: ReplicaID, _ traceEvents: inout [TraceEvent]) {
     crashed[replica.index] = true
-    invariantChecker.service.crashed(replica, at: now)
+    invariantChecker.service.recordCrash(of: replica, at: now)
     // If the replica runs as twins, the crash stops both copies, and a restart brings back only
     // one.
     endTwin(replica, &traceEvents)
-    for name in TimerName.allCases { eventQueue.cancel(timer(.replica(replica), name)) }
+    for name in TimerName.allCases { eventQueue.cancel(timerSlot(.replica(replica), name)) }
     emit(.crash(replica), &traceEvents)
   }
 
   private mutating func fireNow(
     _ owner: Principal, _ name: TimerName, _ traceEvents: inout [TraceEvent]
   ) {
-    if let pending = eventQueue.removeTimer(timer(owner, name)) {
+    if let pending = eventQueue.removeTimer(timerSlot(owner, name)) {
       process(pending, &traceEvents)
     } else {
       fire(owner, name, token: Replica.forcedToken, &traceEvents)
@@ -177,11 +177,11 @@ extension World {
   }
 
   private mutating func misbehave(
-    _ replica: ReplicaID, _ order: ActiveFault.Behaviour, _ command: Command,
+    _ replica: ReplicaID, _ behaviour: ActiveFault.Behaviour, _ command: Command,
     _ traceEvents: inout [TraceEvent]
   ) {
     invariantChecker.service.markFaulty(replica, at: now)
-    addFault(replica, order)
+    addFault(replica, behaviour)
     emit(.fault(command), &traceEvents)
     // The new adversary may already have messages to send.
     applyEffects(of: .replica(replica), &traceEvents)
@@ -189,7 +189,7 @@ extension World {
 
   private mutating func forge(_ forgery: Forgery, _ traceEvents: inout [TraceEvent]) {
     invariantChecker.service.markFaulty(forgery.from, at: now)
-    let message = checked(try forged(forgery).get())
+    let message = assumingValidated(try forged(forgery).get())
     emit(.fault(.forge(forgery)), &traceEvents)
     transmit(message, from: .replica(forgery.from), to: forgery.to, &traceEvents)
   }

@@ -6,7 +6,7 @@ extension World {
   mutating func performOnMessage(_ command: Command, _ traceEvents: inout [TraceEvent]) {
     switch command {
     case .ifAny(let inner):
-      guard isThere(inner) else { return }
+      guard hasMatchingMessage(for: inner) else { return }
       performOnMessage(inner, &traceEvents)
     case .each(let action, let pattern):
       for envelope in copies(matching: pattern, for: action) {
@@ -14,31 +14,33 @@ extension World {
       }
     case .alter(let reference, let alteration): alter(reference, alteration, &traceEvents)
     case .deliver(let reference):
-      let place = checked(try place(of: reference))
-      deliver(eventQueue.removeMessage(at: place), &traceEvents)
+      let slot = assumingValidated(try slot(of: reference))
+      deliver(eventQueue.removeMessage(at: slot), &traceEvents)
     case .drop(let reference):
-      let (place, envelope) = checked(try find(reference))
-      eventQueue.removeMessage(at: place)
+      let (slot, envelope) = assumingValidated(try find(reference))
+      eventQueue.removeMessage(at: slot)
       emit(envelope.dropEvent(.dropped), &traceEvents)
     case .duplicate(let reference):
-      let envelope = checked(try findOrRecall(reference))
-      copy(envelope, due: now + Duration(microseconds: drawLatency()), &traceEvents)
+      let envelope = assumingValidated(try findInFlightOrDelivered(reference))
+      scheduleDuplicate(envelope, due: now + Duration(microseconds: drawLatency()), &traceEvents)
     case .hold(let reference):
-      let (place, envelope) = checked(try find(reference, isHeld: false))
-      eventQueue.removeMessage(at: place)
+      let (slot, envelope) = assumingValidated(try find(reference, isHeld: false))
+      eventQueue.removeMessage(at: slot)
       eventQueue.add(envelope.copy(due: nil))
       emit(
         .hold(id: envelope.id, envelope.message, from: envelope.from, to: envelope.to),
         &traceEvents)
     case .release(let reference):
-      let (place, envelope) = checked(try find(reference, isHeld: true))
-      release(at: place, envelope, &traceEvents)
+      let (slot, envelope) = assumingValidated(try find(reference, isHeld: true))
+      release(at: slot, envelope, &traceEvents)
     default: break
     }
   }
 
   /// Schedules a duplicate of a message under a new message ID.
-  mutating func copy(_ envelope: Envelope, due: Instant, _ traceEvents: inout [TraceEvent]) {
+  mutating func scheduleDuplicate(
+    _ envelope: Envelope, due: Instant, _ traceEvents: inout [TraceEvent]
+  ) {
     lastMessageID += 1
     let id = lastMessageID
     var copy = envelope.copy(id: id, sent: now, due: due)
@@ -53,9 +55,9 @@ extension World {
 
   /// Schedules a held message for delivery with a new latency.
   mutating func release(
-    at place: Int, _ envelope: Envelope, _ traceEvents: inout [TraceEvent]
+    at slot: Int, _ envelope: Envelope, _ traceEvents: inout [TraceEvent]
   ) {
-    eventQueue.removeMessage(at: place)
+    eventQueue.removeMessage(at: slot)
     let due = now + Duration(microseconds: drawLatency())
     eventQueue.add(envelope.copy(due: due))
     emit(

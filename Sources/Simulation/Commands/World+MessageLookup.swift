@@ -4,20 +4,21 @@ internal import PBFT
 extension World {
   /// Returns the referenced in-flight message, or else a recently delivered one, which the network
   /// can deliver again.
-  func findOrRecall(_ reference: MessageReference) throws(CommandError) -> Envelope {
+  func findInFlightOrDelivered(_ reference: MessageReference) throws(CommandError) -> Envelope {
     do throws(CommandError) {
       return try find(reference).envelope
     } catch {
-      guard let recalled = recentDeliveries.copies.last(where: { Self.fits($0, reference) }) else {
+      guard let delivered = recentDeliveries.envelopes.last(where: { Self.matches($0, reference) })
+      else {
         throw error
       }
-      return recalled
+      return delivered
     }
   }
 
-  private static func fits(_ envelope: Envelope, _ reference: MessageReference) -> Bool {
+  private static func matches(_ envelope: Envelope, _ reference: MessageReference) -> Bool {
     switch reference {
-    case .number(let number): envelope.id == number
+    case .number(let id): envelope.id == id
     case .described(let pattern): pattern.matches(envelope)
     }
   }
@@ -25,9 +26,9 @@ extension World {
   /// Returns the event-queue slot of the referenced message.
   ///
   /// Lookup by ID has a fast path, because a state-space search does millions of them.
-  func place(of reference: MessageReference) throws(CommandError) -> Int {
-    if case .number(let id) = reference, let place = eventQueue.place(of: id) { return place }
-    return try find(reference).place
+  func slot(of reference: MessageReference) throws(CommandError) -> Int {
+    if case .number(let id) = reference, let slot = eventQueue.slot(of: id) { return slot }
+    return try find(reference).slot
   }
 
   /// Returns the oldest in-flight message that matches the reference.
@@ -42,34 +43,36 @@ extension World {
   /// If `isHeld` is given, matches in that state are preferred.
   func find(
     _ reference: MessageReference, isHeld: Bool? = nil
-  ) throws(CommandError) -> (place: Int, envelope: Envelope) {
+  ) throws(CommandError) -> (slot: Int, envelope: Envelope) {
     if case .described(let pattern) = reference { try check(pattern) }
-    let all = eventQueue.all.compactMap { entry -> (place: Int, envelope: Envelope)? in
-      if case .delivery(let envelope) = entry.pending { (entry.place, envelope) } else { nil }
+    let messages = eventQueue.all.compactMap { entry -> (slot: Int, envelope: Envelope)? in
+      if case .delivery(let envelope) = entry.pending { (entry.slot, envelope) } else { nil }
     }
-    let fitting = all.filter { Self.fits($0.envelope, reference) }
-    let wanted = fitting.filter { isHeld == nil || $0.envelope.isHeld == isHeld }
-    if let oldest = (wanted.isEmpty ? fitting : wanted).min(by: { $0.envelope.id < $1.envelope.id })
-    {
+    let matching = messages.filter { Self.matches($0.envelope, reference) }
+    let preferred = matching.filter { isHeld == nil || $0.envelope.isHeld == isHeld }
+    if let oldest = (preferred.isEmpty ? matching : preferred).min(by: {
+      $0.envelope.id < $1.envelope.id
+    }) {
       return oldest
     }
     switch reference {
-    case .number(let number):
+    case .number(let id):
       throw CommandError(
-        number > lastMessageID || number < 1
-          ? "there is no message #\(number)" : "message #\(number) is no longer in flight",
-        help: all.isEmpty
+        id > lastMessageID || id < 1
+          ? "there is no message #\(id)" : "message #\(id) is no longer in flight",
+        help: messages.isEmpty
           ? "no messages are in flight"
-          : "messages in flight include \(all.prefix(6).map { "#\($0.envelope.id)" }.joined(separator: ", "))"
+          : "messages in flight include \(messages.prefix(6).map { "#\($0.envelope.id)" }.joined(separator: ", "))"
       )
     case .described(let pattern):
-      if let known = `protocol`, known.toleratesOnlyCrashes, let kind = pattern.only.kind,
-        !Message.Kind.all(in: known).contains(kind)
+      if let builtInProtocol = `protocol`, builtInProtocol.toleratesOnlyCrashes,
+        let kind = pattern.only.kind,
+        !Message.Kind.all(in: builtInProtocol).contains(kind)
       {
         throw CommandError(
           "\(protocolName) sends no \(kind.rawValue)",
           help: "its messages are "
-            + Message.Kind.all(in: known).map(\.rawValue).joined(separator: ", "))
+            + Message.Kind.all(in: builtInProtocol).map(\.rawValue).joined(separator: ", "))
       }
       let from = pattern.from.map { " from \($0)" } ?? ""
       let to = pattern.to.map { " to \($0)" } ?? ""
@@ -91,14 +94,14 @@ extension World {
         help: "write `drop COMMIT R1>R2 if any`")
     }
     if case .described(let pattern) = reference { try check(pattern) }
-    if isThere(command) { try check(command) }
+    if hasMatchingMessage(for: command) { try check(command) }
   }
 
   /// Whether there is a message that the command can act on.
-  func isThere(_ command: Command) -> Bool {
+  func hasMatchingMessage(for command: Command) -> Bool {
     switch command {
     case .each(let action, let pattern): !copies(matching: pattern, for: action).isEmpty
-    case .duplicate(let reference): (try? findOrRecall(reference)) != nil
+    case .duplicate(let reference): (try? findInFlightOrDelivered(reference)) != nil
     case .hold(let reference): (try? find(reference, isHeld: false))?.envelope.isHeld == false
     case .release(let reference): (try? find(reference, isHeld: true))?.envelope.isHeld == true
     default: command.reference.map { (try? find($0)) != nil } ?? false

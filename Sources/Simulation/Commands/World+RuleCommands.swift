@@ -3,20 +3,22 @@ internal import PBFT
 /// Disabling and enabling protocol rules while the simulation runs.
 extension World {
   func check(_ rule: Rule, isOn: Bool) throws(CommandError) {
-    if !rule.isOf(settings.protocol), let reason = rule.cannotBeOff(in: settings.protocol) {
+    if !rule.applies(to: settings.protocol),
+      let reason = rule.reasonCannotBeDisabled(in: settings.protocol)
+    {
       throw CommandError(
         "the rule \(rule.name) cannot be \(isOn ? "enabled" : "disabled"): \(reason)")
     }
     guard isOn == rulesOff.contains(rule) else {
       throw CommandError(
         "the rule \(rule.name) is already \(isOn ? "enabled" : "disabled")",
-        help: isOn && rule.cannotBeOff(in: settings.protocol) != nil
+        help: isOn && rule.reasonCannotBeDisabled(in: settings.protocol) != nil
           ? "" : "use `rule \(rule.name) \(isOn ? "off" : "on")` to change that")
     }
-    if !isOn, let reason = rule.cannotBeOff(in: settings.protocol) {
+    if !isOn, let reason = rule.reasonCannotBeDisabled(in: settings.protocol) {
       throw CommandError("the rule \(rule.name) cannot be disabled: \(reason)")
     }
-    if isOn, rule == .clusterSize, !cluster.hasRightSize {
+    if isOn, rule == .clusterSize, !cluster.hasEnoughReplicas {
       throw CommandError(
         "the rule cluster-size cannot be enabled with \(cluster.replicaCount) "
           + "replicas, fewer than 3f + 1",
@@ -25,7 +27,7 @@ extension World {
   }
 
   /// Enables or disables a rule at all replicas and clients at once.
-  mutating func change(
+  mutating func setRule(
     _ rule: Rule, isOn: Bool, _ command: Command, _ traceEvents: inout [TraceEvent]
   ) {
     if isOn { settings.rulesOff.remove(rule) } else { settings.rulesOff.insert(rule) }
@@ -33,9 +35,9 @@ extension World {
     for index in clients.indices { clients[index].use(settings) }
     // Update every replica before applying any effects, so that none responds under the old rules.
     for index in replicas.indices {
-      let own = settings(of: replicas[index].id)
-      replicas[index].use(own)
-      twins[index]?.replica?.use(own)
+      let replicaSettings = settings(of: replicas[index].id)
+      replicas[index].use(replicaSettings)
+      twins[index]?.replica?.use(replicaSettings)
     }
     for index in nodes.indices where !crashed[index] {
       let replica = ReplicaID(index)

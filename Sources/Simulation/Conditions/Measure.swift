@@ -13,11 +13,11 @@ public enum Measure: String, Hashable, Sendable, CaseIterable {
 
   /// Returns the value of this measure at a replica, or nil if it is undefined.
   func value(of replica: ReplicaID, in world: World) -> Int? {
-    let stand = world.viewStatus(of: replica)
+    let viewStatus = world.viewStatus(of: replica)
     return switch self {
     case .executed: world.lastExecuted(of: replica).number
-    case .view: stand.flatMap { $0.isActive ? $0.view.number : nil }
-    case .changing: stand.flatMap { $0.isActive ? nil : $0.view.number }
+    case .view: viewStatus.flatMap { $0.isActive ? $0.view.number : nil }
+    case .changing: viewStatus.flatMap { $0.isActive ? nil : $0.view.number }
     case .stable: world.allReplicas.lowWatermark(of: replica)?.number
     }
   }
@@ -29,11 +29,11 @@ public enum Relation: String, Hashable, Sendable, CaseIterable {
   case atMost = "<="
   case atLeast = ">="
 
-  func holds(_ one: Int, _ other: Int) -> Bool {
+  func holds(_ lhs: Int, _ rhs: Int) -> Bool {
     switch self {
-    case .equal: one == other
-    case .atMost: one <= other
-    case .atLeast: one >= other
+    case .equal: lhs == rhs
+    case .atMost: lhs <= rhs
+    case .atLeast: lhs >= rhs
     }
   }
 }
@@ -56,7 +56,7 @@ public enum ViewChangeSet: String, Hashable, Sendable, CaseIterable {
   }
 
   /// Whether the set's elements are identified by sequence number rather than by sender.
-  public var isNumbered: Bool { self == .p || self == .o }
+  public var isKeyedBySequence: Bool { self == .p || self == .o }
 
   /// The kind of message that carries this set.
   public var kind: Message.Kind { self == .c || self == .p ? .viewChange : .newView }

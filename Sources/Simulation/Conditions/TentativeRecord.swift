@@ -17,11 +17,13 @@ struct TentativeRecord: SequenceRecord {
 extension World {
   /// Records a tentative execution or its rollback.
   @inline(never)
-  mutating func remember(_ execution: TentativeExecution, isRollback: Bool, at owner: Principal) {
+  mutating func recordTentative(
+    _ execution: TentativeExecution, isRollback: Bool, at owner: Principal
+  ) {
     guard case .replica(let replica) = owner, records.contains(.memory), !actsAsTwin,
-      let place = runRecord.tentativeRecords.place(of: execution.sequence.number)
+      let index = runRecord.tentativeRecords.position(of: execution.sequence.number)
     else { return }
-    runRecord.tentativeRecords[place].entries.append(
+    runRecord.tentativeRecords[index].entries.append(
       TentativeRecord.Entry(
         replica: replica, digest: execution.batch.digest, isRollback: isRollback))
   }
@@ -30,9 +32,10 @@ extension World {
   func hasTentativeEntry(
     _ n: SequenceNumber, _ name: DigestName?, isRollback: Bool, at replica: ReplicaID
   ) -> Bool {
-    let wanted: Digest?? = name.map { digest(of: $0) }
+    let expectedDigest: Digest?? = name.map { digest(of: $0) }
     return runRecord.tentativeRecords.record(of: n.number)?.entries.contains {
-      $0.replica == replica && $0.isRollback == isRollback && (wanted == nil || wanted == $0.digest)
+      $0.replica == replica && $0.isRollback == isRollback
+        && (expectedDigest == nil || expectedDigest == $0.digest)
     } ?? false
   }
 }

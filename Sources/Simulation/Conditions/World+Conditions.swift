@@ -59,8 +59,8 @@ extension World {
     case .among(let protocols, let inner):
       return !protocols.contains(settings.protocol) || holds(inner, &counts)
     case .not(let inner): return !holds(inner, &counts)
-    case .and(let one, let other): return holds(one, &counts) && holds(other, &counts)
-    case .or(let one, let other): return holds(one, &counts) || holds(other, &counts)
+    case .and(let lhs, let rhs): return holds(lhs, &counts) && holds(rhs, &counts)
+    case .or(let lhs, let rhs): return holds(lhs, &counts) || holds(rhs, &counts)
     }
   }
 
@@ -68,7 +68,7 @@ extension World {
   ///
   /// - Throws: `CommandError` for a replica, a client, a timer or a feature that this cluster does
   ///   not have.
-  public func resolve(_ condition: Condition) throws(CommandError) {
+  public func validate(_ condition: Condition) throws(CommandError) {
     try checkProtocol(condition)
     switch condition {
     case .phase(_, _, _, let scope), .executed(_, _, let scope), .view(_, let scope),
@@ -83,17 +83,17 @@ extension World {
     case .sent(let pattern, _, _):
       if let from = pattern.from { try check(from) }
       if let to = pattern.to { try check(to) }
-    case .disk(let inner): try resolve(inner)
+    case .disk(let inner): try validate(inner)
     case .timer(let owner, let name): try check(owner, has: name)
     case .accepted(let name, _): try check(.client(name.client))
     case .crashed(let replica), .faulty(let replica): try check(.replica(replica))
     case .violated, .idle, .time: break
     case .among(let protocols, let inner):
-      if protocols.contains(settings.protocol) { try resolve(inner) }
-    case .not(let inner): try resolve(inner)
-    case .and(let one, let other), .or(let one, let other):
-      try resolve(one)
-      try resolve(other)
+      if protocols.contains(settings.protocol) { try validate(inner) }
+    case .not(let inner): try validate(inner)
+    case .and(let lhs, let rhs), .or(let lhs, let rhs):
+      try validate(lhs)
+      try validate(rhs)
     }
     try checkSettings(allow: condition)
   }
@@ -113,9 +113,10 @@ extension World {
   ) -> Bool {
     guard let record = invariantChecker.phaseRecords.record(of: n.number) else { return false }
     let bit = UInt16(1) << UInt16(replica.index)
-    let wanted = name.map { digest(of: $0) }
+    let expectedDigest = name.map { digest(of: $0) }
     return record.agreements.contains { agreement in
-      agreement.mask(phase) & bit != 0 && (wanted == nil || wanted == agreement.digest)
+      agreement.mask(phase) & bit != 0
+        && (expectedDigest == nil || expectedDigest == agreement.digest)
     }
   }
 
@@ -126,12 +127,12 @@ extension World {
   ) -> Bool {
     guard let name else { return lastExecuted(of: replica) >= n }
     guard let record = invariantChecker.service.executionRecords.record(of: n.number),
-      let wanted = digest(of: name)
+      let expectedDigest = digest(of: name)
     else {
       return false
     }
     let bit = UInt16(1) << UInt16(replica.index)
-    return record.executions.contains { $0.digest == wanted && $0.replicas & bit != 0 }
+    return record.executions.contains { $0.digest == expectedDigest && $0.replicas & bit != 0 }
   }
 
   /// The digest that a name stands for; nil if it names nothing yet.
@@ -165,26 +166,28 @@ extension World {
       }
     guard let elements = message?.elements(of: set) else { return false }
     guard let entry else { return elements.isEmpty }
-    let wanted = name.map { digest(of: $0) }
-    return elements.contains { $0.entry == entry && (wanted == nil || wanted == $0.digest) }
+    let expectedDigest = name.map { digest(of: $0) }
+    return elements.contains {
+      $0.entry == entry && (expectedDigest == nil || expectedDigest == $0.digest)
+    }
   }
 
   /// Whether a condition on a phase, a view or a checkpoint is true of disks rather than of replicas.
   func isOnDisk(_ condition: Condition) -> Bool {
     switch condition {
     case .phase(let phase, let n, let name, let scope):
-      let wanted = name.map { digest(of: $0) }
+      let expectedDigest = name.map { digest(of: $0) }
       return isTrue(scope) { replica in
         let entry = disks[replica.index][n]
-        let written: Digest?
+        let storedDigest: Digest?
         switch phase {
         case .empty: return entry == nil
-        case .prePrepared: written = entry?.accepted?.digest
-        case .prepared: written = entry?.prepared?.digest
-        case .committed: written = entry?.committed?.batch.digest
-        case .logged, .accepted, .chosen: written = nil
+        case .prePrepared: storedDigest = entry?.accepted?.digest
+        case .prepared: storedDigest = entry?.prepared?.digest
+        case .committed: storedDigest = entry?.committed?.batch.digest
+        case .logged, .accepted, .chosen: storedDigest = nil
         }
-        return written != nil && (wanted == nil || wanted == written)
+        return storedDigest != nil && (expectedDigest == nil || expectedDigest == storedDigest)
       }
     case .view(let view, let scope):
       return isTrue(scope) { disks[$0.index].isActive && disks[$0.index].view >= view }

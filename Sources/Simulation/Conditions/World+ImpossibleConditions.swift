@@ -7,34 +7,35 @@ extension World {
   ///
   /// Nested conditions are not checked.
   func checkSettings(allow condition: Condition) throws(CommandError) {
-    guard let running = `protocol`, !settings.restores(.acceptingImpossibleConditions),
-      let subject = Subject(of: condition)
+    guard let currentProtocol = `protocol`, !settings.usesLegacy(.acceptingImpossibleConditions),
+      let requirement = Requirement(of: condition)
     else { return }
-    guard subject.protocols.contains(running) else {
-      let word: String = subject.protocols.first?.rawValue ?? ""
+    guard requirement.protocols.contains(currentProtocol) else {
+      let requiredProtocolName: String = requirement.protocols.first?.rawValue ?? ""
       throw CommandError(
-        "\(running.name) has no \(subject.name)",
+        "\(currentProtocol.name) has no \(requirement.name)",
         help:
-          "it needs protocol=\(word); in a scenario for several protocols, write `in \(word)` before it"
+          "it needs protocol=\(requiredProtocolName); in a scenario for several protocols, write `in \(requiredProtocolName)` before it"
       )
     }
-    guard running == .pbft, let feature = subject.feature, !feature.isOn(in: settings) else {
+    guard currentProtocol == .pbft, let feature = requirement.feature, !feature.isOn(in: settings)
+    else {
       return
     }
     throw CommandError(
-      "this cluster has no \(subject.name)",
+      "this cluster has no \(requirement.name)",
       help: "it needs \(feature.settingsText) in the `world` line")
   }
 }
 
 /// The protocols and the optional feature that a condition requires.
-private struct Subject {
+private struct Requirement {
   let name: String
   var protocols: [ReplicationProtocol] = ReplicationProtocol.allCases
   var feature: OptionalFeature?
 }
 
-extension Subject {
+extension Requirement {
   fileprivate init?(of condition: Condition) {
     switch condition {
     case .tentative, .rolledBack:
@@ -42,7 +43,7 @@ extension Subject {
     case .refused(let rule, _), .notYet(let rule, _), .nothingNew(let rule, _),
       .acceptedRule(let rule, _):
       self.init(
-        name: "rule \(rule.name)", protocols: ReplicationProtocol.allCases.filter(rule.isOf),
+        name: "rule \(rule.name)", protocols: ReplicationProtocol.allCases.filter(rule.applies),
         feature: rule.feature)
     case .sent(let pattern, _, _):
       guard let kind = pattern.only.kind else { return nil }
@@ -63,7 +64,7 @@ extension Subject {
     case .violated(let invariant?) where invariant != .linearizable:
       self.init(
         name: "invariant \(invariant.name)",
-        protocols: ReplicationProtocol.allCases.filter { invariant.isOf($0) })
+        protocols: ReplicationProtocol.allCases.filter { invariant.applies(to: $0) })
     default: return nil
     }
   }

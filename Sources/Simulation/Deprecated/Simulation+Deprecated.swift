@@ -7,7 +7,7 @@ extension World {
   public typealias Observation = Records
 
   @available(*, deprecated, message: "use letters.firstIndex(of:)")
-  public func letterIndex(of digest: Digest) -> Int? { letters.firstIndex(of: digest) }
+  public func letterIndex(of digest: Digest) -> Int? { requestLabels.firstIndex(of: digest) }
 }
 
 extension History {

@@ -15,7 +15,7 @@ struct EventQueue: Sendable {
     var pendingTimer: PendingTimer?
     var due = 0
     /// The timer's key in the heap; a key with ticket zero means that the heap has none.
-    var key = EventQueueKey(due: 0, ticket: 0, place: 0)
+    var key = EventQueueKey(due: 0, ticket: 0, slot: 0)
 
     var pending: PendingEvent? {
       if ticket == 0 { return nil }
@@ -45,25 +45,25 @@ struct EventQueue: Sendable {
     if let due = envelope.due {
       heap.insert(
         EventQueueKey(
-          due: due.microseconds, ticket: lastTicket, place: timers.count + messages.nextPlace))
+          due: due.microseconds, ticket: lastTicket, slot: timers.count + messages.nextSlot))
     }
     messages.add(consume envelope, ticket: lastTicket)
   }
 
   /// Removes and returns the message in a slot.
   @discardableResult
-  mutating func removeMessage(at place: Int) -> Envelope {
+  mutating func removeMessage(at slot: Int) -> Envelope {
     count -= 1
-    return messages.remove(at: place - timers.count)
+    return messages.remove(at: slot - timers.count)
   }
 
   /// Replaces the message in a slot without changing the delivery time.
-  mutating func replaceMessage(at place: Int, with envelope: Envelope) {
-    messages.replace(at: place - timers.count, with: envelope)
+  mutating func replaceMessage(at slot: Int, with envelope: Envelope) {
+    messages.replace(at: slot - timers.count, with: envelope)
   }
 
   /// Returns the slot of the message with this ID, or nil if it is not in flight.
-  func place(of id: Int) -> Int? { messages.place(of: id).map { timers.count + $0 } }
+  func slot(of id: Int) -> Int? { messages.slot(of: id).map { timers.count + $0 } }
 
   /// Returns the in-flight messages' contribution to the search key, the hash that identifies a
   /// state during a search.
@@ -72,12 +72,12 @@ struct EventQueue: Sendable {
   // MARK: Timers
 
   /// Sets a timer, whether or not it is already set; the load's timer has no `PendingTimer`.
-  mutating func set(_ timer: Int, _ alarm: PendingTimer?, due: Instant) {
+  mutating func set(_ timer: Int, _ pendingTimer: PendingTimer?, due: Instant) {
     cancel(timer)
     lastTicket += 1
     count += 1
     timers[timer].ticket = lastTicket
-    timers[timer].pendingTimer = alarm
+    timers[timer].pendingTimer = pendingTimer
     timers[timer].due = due.microseconds
     // An existing heap key can be reused if it is due no later than the new time.
     if timers[timer].key.ticket == 0 || timers[timer].key.due > due.microseconds {
@@ -86,7 +86,7 @@ struct EventQueue: Sendable {
   }
 
   private mutating func insertKey(of timer: Int) {
-    let key = EventQueueKey(due: timers[timer].due, ticket: timers[timer].ticket, place: timer)
+    let key = EventQueueKey(due: timers[timer].due, ticket: timers[timer].ticket, slot: timer)
     timers[timer].key = key
     heap.insert(key)
   }
@@ -107,18 +107,18 @@ struct EventQueue: Sendable {
   // MARK: The next event
 
   /// Returns the due time and slot of the next event, discarding stale heap keys on the way.
-  mutating func next() -> (due: Instant, place: Int)? {
+  mutating func next() -> (due: Instant, slot: Int)? {
     while let key = heap.first {
-      let place = key.place
-      if place >= timers.count {
-        if messages.ticket(at: place - timers.count) == key.ticket {
-          return (Instant(microseconds: key.due), place)
+      let slot = key.slot
+      if slot >= timers.count {
+        if messages.ticket(at: slot - timers.count) == key.ticket {
+          return (Instant(microseconds: key.due), slot)
         }
-      } else if timers[place].key == key {
-        if timers[place].ticket == key.ticket { return (Instant(microseconds: key.due), place) }
+      } else if timers[slot].key == key {
+        if timers[slot].ticket == key.ticket { return (Instant(microseconds: key.due), slot) }
         heap.removeFirst()
-        timers[place].key = EventQueueKey(due: 0, ticket: 0, place: 0)
-        if timers[place].ticket != 0 { insertKey(of: place) }
+        timers[slot].key = EventQueueKey(due: 0, ticket: 0, slot: 0)
+        if timers[slot].ticket != 0 { insertKey(of: slot) }
         continue
       }
       heap.removeFirst()
@@ -127,22 +127,22 @@ struct EventQueue: Sendable {
   }
 
   /// Whether the slot is for a message rather than a timer.
-  func isMessage(_ place: Int) -> Bool { place >= timers.count }
+  func isMessage(_ slot: Int) -> Bool { slot >= timers.count }
 
   /// Whether a message arrives at or before an instant.
   func hasMessage(dueBy instant: Instant) -> Bool { messages.hasMessage(dueBy: instant) }
 
   /// Removes and returns the message in the slot that `next()` has just returned.
-  mutating func takeNextMessage(at place: Int) -> Envelope {
+  mutating func takeNextMessage(at slot: Int) -> Envelope {
     heap.removeFirst()
-    return removeMessage(at: place)
+    return removeMessage(at: slot)
   }
 
   /// Removes and returns the timer in the slot that `next()` has just returned.
-  mutating func takeNextTimer(at place: Int) -> PendingEvent? {
+  mutating func takeNextTimer(at slot: Int) -> PendingEvent? {
     heap.removeFirst()
-    timers[place].key = EventQueueKey(due: 0, ticket: 0, place: 0)
-    return removeTimer(place)
+    timers[slot].key = EventQueueKey(due: 0, ticket: 0, slot: 0)
+    return removeTimer(slot)
   }
 
   // MARK: All pending events
@@ -154,40 +154,40 @@ struct EventQueue: Sendable {
 
   private var timerKeys: [EventQueueKey] {
     timers.indices.filter { timers[$0].ticket != 0 }.map {
-      EventQueueKey(due: timers[$0].due, ticket: timers[$0].ticket, place: $0)
+      EventQueueKey(due: timers[$0].due, ticket: timers[$0].ticket, slot: $0)
     }
   }
 
   private var unorderedKeys: [EventQueueKey] {
     var keys: [EventQueueKey] = timerKeys
     keys.reserveCapacity(count)
-    for place in messages.places {
-      let due = messages[place]?.due?.microseconds ?? .max
+    for slot in messages.occupiedSlots {
+      let due = messages[slot]?.due?.microseconds ?? .max
       keys.append(
-        EventQueueKey(due: due, ticket: messages.ticket(at: place), place: timers.count + place))
+        EventQueueKey(due: due, ticket: messages.ticket(at: slot), slot: timers.count + slot))
     }
     return keys
   }
 
   /// Returns the event in a slot, or nil if the slot is empty.
-  func pending(at place: Int) -> PendingEvent? {
-    isMessage(place)
-      ? messages[place - timers.count].map { .delivery($0) } : timers[place].pending
+  func pending(at slot: Int) -> PendingEvent? {
+    isMessage(slot)
+      ? messages[slot - timers.count].map { .delivery($0) } : timers[slot].pending
   }
 
   /// All pending events with their slots, in processing order.
-  var all: [(place: Int, pending: PendingEvent)] {
-    keys.compactMap { key in pending(at: key.place).map { (key.place, $0) } }
+  var all: [(slot: Int, pending: PendingEvent)] {
+    keys.compactMap { key in pending(at: key.slot).map { (key.slot, $0) } }
   }
 
   /// The running timers of replicas and clients, in order of expiry.
   var pendingTimers: [PendingTimer] {
-    timerKeys.sorted().compactMap { timers[$0.place].pendingTimer }
+    timerKeys.sorted().compactMap { timers[$0.slot].pendingTimer }
   }
 
   /// The next scheduled event, which stays in the queue.
   var first: PendingEvent? {
-    guard let key = unorderedKeys.min(), let event = pending(at: key.place), event.due != nil
+    guard let key = unorderedKeys.min(), let event = pending(at: key.slot), event.due != nil
     else { return nil }
     return event
   }
@@ -196,10 +196,10 @@ struct EventQueue: Sendable {
 extension EventQueue: Equatable {
   /// Two queues are equal if they hold the same events in the same order, regardless of slots and
   /// stale heap keys.
-  static func == (one: EventQueue, other: EventQueue) -> Bool {
-    guard one.count == other.count else { return false }
-    return zip(one.keys, other.keys).allSatisfy {
-      one.pending(at: $0.place) == other.pending(at: $1.place)
+  static func == (lhs: EventQueue, rhs: EventQueue) -> Bool {
+    guard lhs.count == rhs.count else { return false }
+    return zip(lhs.keys, rhs.keys).allSatisfy {
+      lhs.pending(at: $0.slot) == rhs.pending(at: $1.slot)
     }
   }
 }
@@ -208,10 +208,10 @@ extension EventQueue: Fingerprintable {
   func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(count)
     for key in keys {
-      if isMessage(key.place) {
-        fingerprint.combine(messages[key.place - timers.count])
+      if isMessage(key.slot) {
+        fingerprint.combine(messages[key.slot - timers.count])
       } else {
-        fingerprint.combine(timers[key.place].pending)
+        fingerprint.combine(timers[key.slot].pending)
       }
     }
   }

@@ -3,21 +3,21 @@
 struct EventQueueKey: Comparable, Sendable {
   let due: Int
   /// The ticket in the upper 40 bits and the slot in the lower 24 bits.
-  private let order: UInt64
+  private let ticketAndSlot: UInt64
 
-  init(due: Int, ticket: Int, place: Int) {
-    precondition(place < 1 << 24, "more than 16 million things are pending")
+  init(due: Int, ticket: Int, slot: Int) {
+    precondition(slot < 1 << 24, "more than 16 million things are pending")
     self.due = due
-    order = UInt64(truncatingIfNeeded: ticket) << 24 | UInt64(truncatingIfNeeded: place)
+    ticketAndSlot = UInt64(truncatingIfNeeded: ticket) << 24 | UInt64(truncatingIfNeeded: slot)
   }
 
-  var ticket: Int { Int(truncatingIfNeeded: order >> 24) }
-  var place: Int { Int(truncatingIfNeeded: order & 0xFF_FFFF) }
+  var ticket: Int { Int(truncatingIfNeeded: ticketAndSlot >> 24) }
+  var slot: Int { Int(truncatingIfNeeded: ticketAndSlot & 0xFF_FFFF) }
 
   /// Orders keys by due time, and simultaneous events by the order in which they were scheduled.
   @inline(__always)
-  static func < (one: EventQueueKey, other: EventQueueKey) -> Bool {
-    one.due != other.due ? one.due < other.due : one.order < other.order
+  static func < (lhs: EventQueueKey, rhs: EventQueueKey) -> Bool {
+    lhs.due != rhs.due ? lhs.due < rhs.due : lhs.ticketAndSlot < rhs.ticketAndSlot
   }
 
   /// Returns 1 if this key precedes `other`, and 0 otherwise.
@@ -25,7 +25,7 @@ struct EventQueueKey: Comparable, Sendable {
   /// The result is the sign bit of the difference of the keys as 128-bit numbers.
   @inline(__always)
   func isBefore(_ other: EventQueueKey) -> Int {
-    let borrow = order.subtractingReportingOverflow(other.order).overflow ? 1 : 0
+    let borrow = ticketAndSlot.subtractingReportingOverflow(other.ticketAndSlot).overflow ? 1 : 0
     return Int(bitPattern: UInt(bitPattern: due &- other.due &- borrow) >> 63)
   }
 }
@@ -45,7 +45,7 @@ struct EventQueueHeap: Sendable {
     let hole = keys.count
     keys.append(key)
     var span = keys.mutableSpan
-    Self.raise(key, from: hole, &span)
+    Self.siftUp(key, from: hole, &span)
   }
 
   mutating func removeFirst() {
@@ -57,27 +57,31 @@ struct EventQueueHeap: Sendable {
     var hole = 0
     var child = 1
     while child &+ 3 < count {
-      let one = child &+ span[unchecked: child &+ 1].isBefore(span[unchecked: child])
-      let other = child &+ 2 &+ span[unchecked: child &+ 3].isBefore(span[unchecked: child &+ 2])
-      let least = one &+ (other &- one) &* span[unchecked: other].isBefore(span[unchecked: one])
-      span[unchecked: hole] = span[unchecked: least]
-      hole = least
+      let leftMinimum = child &+ span[unchecked: child &+ 1].isBefore(span[unchecked: child])
+      let rightMinimum =
+        child &+ 2 &+ span[unchecked: child &+ 3].isBefore(span[unchecked: child &+ 2])
+      let smallestChild =
+        leftMinimum &+ (rightMinimum &- leftMinimum)
+        &* span[unchecked: rightMinimum].isBefore(span[unchecked: leftMinimum])
+      span[unchecked: hole] = span[unchecked: smallestChild]
+      hole = smallestChild
       child = 4 &* hole &+ 1
     }
     if child < count {
-      var least = child
-      for other in child &+ 1..<count where span[unchecked: other] < span[unchecked: least] {
-        least = other
+      var smallestChild = child
+      for sibling in child &+ 1..<count
+      where span[unchecked: sibling] < span[unchecked: smallestChild] {
+        smallestChild = sibling
       }
-      span[unchecked: hole] = span[unchecked: least]
-      hole = least
+      span[unchecked: hole] = span[unchecked: smallestChild]
+      hole = smallestChild
     }
-    Self.raise(key, from: hole, &span)
+    Self.siftUp(key, from: hole, &span)
   }
 
   /// Moves the vacant index `hole` towards the root until `key` can be stored there in heap order.
   @inline(__always)
-  private static func raise(
+  private static func siftUp(
     _ key: EventQueueKey, from hole: Int, _ span: inout MutableSpan<EventQueueKey>
   ) {
     var hole = hole

@@ -19,8 +19,8 @@ struct InFlight: Sendable {
 
   private var groups: [[Entry]] = []
   private static var groupSize: Int { 4 }
-  private static func group(of place: Int) -> Int { place >> 2 }
-  private static func index(of place: Int) -> Int { place & 3 }
+  private static func group(of slot: Int) -> Int { slot >> 2 }
+  private static func index(of slot: Int) -> Int { slot & 3 }
   /// The most recently freed slot, which heads the free list; −1 if no slot is free.
   private var firstFree = -1
   /// The number of slots, including free ones.
@@ -28,14 +28,14 @@ struct InFlight: Sendable {
 
   /// The slot that the next added message will occupy.
   @inline(__always)
-  var nextPlace: Int { firstFree < 0 ? count : firstFree }
+  var nextSlot: Int { firstFree < 0 ? count : firstFree }
 
   /// Stores a message in `nextSlot`.
   @inline(__always)
   mutating func add(_ envelope: consuming Envelope, ticket: Int) {
-    let place = nextPlace
-    let (group, index) = (Self.group(of: place), Self.index(of: place))
-    if place == count {
+    let slot = nextSlot
+    let (group, index) = (Self.group(of: slot), Self.index(of: slot))
+    if slot == count {
       if index == 0 {
         groups.append([])
         groups[group].reserveCapacity(Self.groupSize)
@@ -59,15 +59,15 @@ struct InFlight: Sendable {
   }
 
   /// Removes and returns the message in a slot.
-  mutating func remove(at place: Int) -> Envelope {
-    let envelope = Self.take(
-      &groups[Self.group(of: place)][Self.index(of: place)], nextFree: firstFree)
-    firstFree = place
+  mutating func remove(at slot: Int) -> Envelope {
+    let envelope = Self.vacate(
+      &groups[Self.group(of: slot)][Self.index(of: slot)], nextFree: firstFree)
+    firstFree = slot
     return envelope
   }
 
   @inline(__always)
-  private static func take(_ entry: inout Entry, nextFree: Int) -> Envelope {
+  private static func vacate(_ entry: inout Entry, nextFree: Int) -> Envelope {
     entry.ticket = ~nextFree
     guard let envelope = entry.envelope.take() else {
       preconditionFailure("nothing lies at this place")
@@ -76,26 +76,26 @@ struct InFlight: Sendable {
   }
 
   /// Replaces the message in a slot, keeping its position in the delivery order.
-  mutating func replace(at place: Int, with envelope: Envelope) {
-    let ticket = ticket(at: place)
-    groups[Self.group(of: place)][Self.index(of: place)] = Entry(
+  mutating func replace(at slot: Int, with envelope: Envelope) {
+    let ticket = ticket(at: slot)
+    groups[Self.group(of: slot)][Self.index(of: slot)] = Entry(
       ticket: ticket, envelope: envelope)
   }
 
   /// Returns the serial number of the message in a slot, or a non-positive value if the slot is
   /// free.
   @inline(__always)
-  func ticket(at place: Int) -> Int {
-    groups[Self.group(of: place)][Self.index(of: place)].ticket
+  func ticket(at slot: Int) -> Int {
+    groups[Self.group(of: slot)][Self.index(of: slot)].ticket
   }
 
   /// The message in a slot, or nil if the slot is free.
-  subscript(place: Int) -> Envelope? {
-    groups[Self.group(of: place)][Self.index(of: place)].envelope
+  subscript(slot: Int) -> Envelope? {
+    groups[Self.group(of: slot)][Self.index(of: slot)].envelope
   }
 
   /// The slots that hold a message.
-  var places: some Sequence<Int> { (0..<count).lazy.filter { ticket(at: $0) > 0 } }
+  var occupiedSlots: some Sequence<Int> { (0..<count).lazy.filter { ticket(at: $0) > 0 } }
 
   /// Whether a message arrives at or before an instant.
   func hasMessage(dueBy instant: Instant) -> Bool {
@@ -105,7 +105,7 @@ struct InFlight: Sendable {
   }
 
   /// Returns the slot of the message with this ID, or nil if it is not in flight.
-  func place(of id: Int) -> Int? {
+  func slot(of id: Int) -> Int? {
     for (group, entries) in groups.enumerated() {
       for index in entries.indices where entries[index].envelope?.id == id {
         return group * Self.groupSize + index
@@ -119,12 +119,12 @@ struct InFlight: Sendable {
     var sum = UInt64(0)
     for group in groups.indices {
       for index in groups[group].indices where groups[group][index].ticket > 0 {
-        var situation = groups[group][index].searchKeyBits
-        if situation == 0, let envelope = groups[group][index].envelope {
-          situation = envelope.searchKeyBits
-          groups[group][index].searchKeyBits = situation
+        var bits = groups[group][index].searchKeyBits
+        if bits == 0, let envelope = groups[group][index].envelope {
+          bits = envelope.searchKeyBits
+          groups[group][index].searchKeyBits = bits
         }
-        sum &+= situation
+        sum &+= bits
       }
     }
     return sum

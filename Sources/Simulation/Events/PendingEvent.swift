@@ -52,7 +52,7 @@ public enum PendingEvent: Hashable, Sendable {
   public var due: Instant? {
     switch self {
     case .delivery(let envelope): envelope.due
-    case .alarm(let alarm): alarm.due
+    case .alarm(let timer): timer.due
     case .load(let instant): instant
     }
   }

@@ -6,13 +6,13 @@ extension World {
   ///
   /// Returns false if the queue is empty.
   mutating func processNextEvent(_ traceEvents: inout [TraceEvent]) -> Bool {
-    guard let (due, place) = eventQueue.next() else { return false }
+    guard let (due, slot) = eventQueue.next() else { return false }
     now = max(now, due)
     step += 1
-    if eventQueue.isMessage(place) {
-      deliver(eventQueue.takeNextMessage(at: place), &traceEvents)
+    if eventQueue.isMessage(slot) {
+      deliver(eventQueue.takeNextMessage(at: slot), &traceEvents)
     } else {
-      process(eventQueue.takeNextTimer(at: place), &traceEvents)
+      process(eventQueue.takeNextTimer(at: slot), &traceEvents)
     }
     return true
   }
@@ -21,12 +21,12 @@ extension World {
   mutating func process(_ pending: PendingEvent?, _ traceEvents: inout [TraceEvent]) {
     switch pending {
     case .delivery(let envelope): deliver(envelope, &traceEvents)
-    case .alarm(let alarm):
-      if alarm.isTwin, case .replica(let replica) = alarm.owner {
-        return fireTwin(replica, alarm, &traceEvents)
+    case .alarm(let timer):
+      if timer.isTwin, case .replica(let replica) = timer.owner {
+        return fireTwin(replica, timer, &traceEvents)
       }
-      fire(alarm.owner, alarm.name, token: alarm.token, &traceEvents)
-    case .load: loadNext(&traceEvents)
+      fire(timer.owner, timer.name, token: timer.token, &traceEvents)
+    case .load: submitNextLoadRequest(&traceEvents)
     case nil: break
     }
   }
@@ -39,29 +39,29 @@ extension World {
     if envelope.toTwin, case .replica(let replica) = envelope.to {
       return deliverToTwin(envelope, replica, &traceEvents)
     }
-    let finding: RuleResult
+    let result: RuleResult
     switch envelope.to {
     case .replica(let replica):
       if usesOtherProtocol {
-        finding = nodes[replica.index].node.receive(
+        result = nodes[replica.index].node.receive(
           envelope.message, over: envelope.from, into: &pendingEffects)
       } else {
-        if !skews.isEmpty { moveClock(of: replica) }
-        finding = replicas[replica.index].receive(
+        if !skews.isEmpty { updateClock(of: replica) }
+        result = replicas[replica.index].receive(
           envelope.message, over: envelope.from, into: &pendingEffects)
       }
     case .client(let client):
-      finding = clients[client.index].receive(envelope.message, into: &pendingEffects)
+      result = clients[client.index].receive(envelope.message, into: &pendingEffects)
     }
     if records.contains(.traceEvents) {
-      emit(envelope.receiveEvent(finding), &traceEvents)
+      emit(envelope.receiveEvent(result), &traceEvents)
       recentDeliveries.keep(envelope)
-      if finding.verdict == .refused, case .replica(let replica) = envelope.to {
-        runRecord.refusedRules[replica.index].insert(finding.rule)
+      if result.verdict == .refused, case .replica(let replica) = envelope.to {
+        runRecord.refusedRules[replica.index].insert(result.rule)
       }
     }
     if records.contains(.invariants), !usesOtherProtocol, case .replica(let replica) = envelope.to {
-      checkWatermarkInvariant(envelope.message, finding, replica, &traceEvents)
+      checkWatermarkInvariant(envelope.message, result, replica, &traceEvents)
     }
     applyEffects(of: envelope.to, &traceEvents)
     if byzantineMask != 0, case .replica(let replica) = envelope.to, misbehaves(replica) {
@@ -87,7 +87,7 @@ extension World {
   mutating func applyEffects(of owner: Principal, _ traceEvents: inout [TraceEvent]) {
     if !pendingEffects.isEmpty { drainPendingEffects(of: owner, &traceEvents) }
     if byzantineMask != 0, !actsAsTwin, case .replica(let replica) = owner, misbehaves(replica) {
-      sendOwnMessages(of: replica, &traceEvents)
+      sendAdversaryMessages(of: replica, &traceEvents)
     }
   }
 
@@ -120,7 +120,8 @@ extension World {
       voteDelay = 0
       if case .checkpoint(let checkpoint) = message, records.contains(.invariants) {
         reportViolations(
-          invariantChecker.service.took(checkpoint.sequence, checkpoint.digest, checkpoint.replica),
+          invariantChecker.service.recordCheckpoint(
+            checkpoint.sequence, checkpoint.digest, checkpoint.replica),
           at: owner,
           &traceEvents)
       }
@@ -132,40 +133,40 @@ extension World {
     case .setTimer(let name, let token, let duration):
       scheduleTimer(owner, name, token: token, after: duration, &traceEvents)
     case .stopTimer(let name):
-      eventQueue.cancel(timer(owner, name))
+      eventQueue.cancel(timerSlot(owner, name))
       emit(.timerStopped(owner, name), &traceEvents)
     case .observed(.epoch(let members)):
-      begin(members, by: owner)
+      beginEpoch(members, by: owner)
       if !records.isEmpty { handleObservation(.epoch(members), of: owner, &traceEvents) }
     case .observed(let observation):
-      if usesOtherProtocol { noteRecovery(observation, of: owner) }
+      if usesOtherProtocol { recordRecovery(observation, of: owner) }
       // Observations need no further handling if the simulation records nothing.
       if !records.isEmpty { handleObservation(observation, of: owner, &traceEvents) }
     }
   }
 
   /// Updates the simulation's membership when the first correct replica begins a new epoch.
-  private mutating func begin(_ members: Membership, by owner: Principal) {
+  private mutating func beginEpoch(_ members: Membership, by owner: Principal) {
     guard case .replica(let replica) = owner, !isFaulty(replica), !actsAsTwin,
       members.epoch > settings.members.epoch
     else { return }
-    for _ in settings.members.epoch..<members.epoch { invariantChecker.beganEpoch(at: step) }
+    for _ in settings.members.epoch..<members.epoch { invariantChecker.recordEpochStart(at: step) }
     settings.adopt(members)
   }
 
   /// Marks a replica as restarted once it is active in a view.
   ///
   /// A replica that has lost its state counts as crashed until then (VRR 4.3).
-  private mutating func noteRecovery(_ observation: PBFT.Observation, of owner: Principal) {
+  private mutating func recordRecovery(_ observation: PBFT.Observation, of owner: Principal) {
     guard case .view(_, active: true, _) = observation, case .replica(let replica) = owner else {
       return
     }
-    invariantChecker.service.restarted(replica, at: now)
+    invariantChecker.service.recordRestart(of: replica, at: now)
   }
 
   /// Sets a replica's local clock to the simulated time plus its skew, in milliseconds.
   @inline(__always)
-  mutating func moveClock(of replica: ReplicaID) {
+  mutating func updateClock(of replica: ReplicaID) {
     let clock = now.microseconds / 1_000 + skews[replica.index]
     replicas[replica.index].clock = clock
     twins[replica.index]?.replica?.clock = clock
@@ -178,32 +179,32 @@ extension World {
   /// It is inlined, like every read-only function that is called for each event, because a call
   /// would copy the whole `World`.
   @inline(__always)
-  func timer(_ owner: Principal, _ name: TimerName) -> Int {
-    if actsAsTwin, case .replica(let replica) = owner { return twinTimer(replica, name) }
+  func timerSlot(_ owner: Principal, _ name: TimerName) -> Int {
+    if actsAsTwin, case .replica(let replica) = owner { return twinTimerSlot(replica, name) }
     return links.index(of: owner) * TimerName.count + Int(name.rawValue)
   }
 
   /// The event-queue slot of the periodic load's timer, which follows the timers of the replicas
   /// and clients.
-  var loadTimer: Int { links.endCount * TimerName.count }
+  var loadTimerSlot: Int { links.endpointCount * TimerName.count }
 
   private mutating func scheduleTimer(
     _ owner: Principal, _ name: TimerName, token: Int, after duration: Duration,
     _ traceEvents: inout [TraceEvent]
   ) {
     var duration = duration
-    if case .client(let client) = owner, let misconduct = clientFaults[client.index] {
-      duration = misconduct.patience(duration)
+    if case .client(let client) = owner, let fault = clientFaults[client.index] {
+      duration = fault.retryTimeout(duration)
     }
     // Add jitter of up to `timerSpread` percent (5 by default), drawn from a separate random
     // stream.
-    let most =
+    let maxJitter =
       duration.microseconds / 100 * configuration.timerSpread
       + duration.microseconds % 100 * configuration.timerSpread / 100
-    let extra = randomStreams.timers.below(most + 1)
-    let due = now + Duration(microseconds: duration.microseconds + extra)
+    let jitter = randomStreams.timers.below(maxJitter + 1)
+    let due = now + Duration(microseconds: duration.microseconds + jitter)
     eventQueue.set(
-      timer(owner, name),
+      timerSlot(owner, name),
       PendingTimer(owner: owner, name: name, due: due, token: token, isTwin: actsAsTwin), due: due)
     emit(.timerSet(owner, name, for: due), &traceEvents)
   }

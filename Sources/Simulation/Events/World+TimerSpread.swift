@@ -7,16 +7,16 @@ public import PBFT
 /// postponed, so no replica waits for less than its timeout T.
 extension World {
   /// The gap between timers for a `timers spread` command that gives none.
-  public static let ordinarySpread = Duration.milliseconds(300)
+  public static let defaultTimerGap = Duration.milliseconds(300)
 
   /// The running view-change timers, ordered by replica ID, with a twin's timer after the
   /// original's.
   var viewChangeTimers: [PendingTimer] {
-    func order(_ alarm: PendingTimer) -> (Int, Int) {
-      guard case .replica(let replica) = alarm.owner else { return (.max, 0) }
-      return (replica.index, alarm.isTwin ? 1 : 0)
+    func sortKey(_ pendingTimer: PendingTimer) -> (Int, Int) {
+      guard case .replica(let replica) = pendingTimer.owner else { return (.max, 0) }
+      return (replica.index, pendingTimer.isTwin ? 1 : 0)
     }
-    return pendingTimers.filter { $0.name == .viewChange }.sorted { order($0) < order($1) }
+    return pendingTimers.filter { $0.name == .viewChange }.sorted { sortKey($0) < sortKey($1) }
   }
 
   /// Returns expiry times for the timers that are `gap` apart, in replica order.
@@ -24,31 +24,33 @@ extension World {
   /// The times are as early as possible without bringing any timer forward. Timers that are already
   /// spread therefore keep their times, and a gap of zero moves all timers to the latest expiry. A
   /// replica and its twin get the same time.
-  func spread(_ alarms: [PendingTimer], by distance: Duration) -> [Instant] {
-    var places: [Int] = []
-    for (index, alarm) in alarms.enumerated() {
-      let isSame = index > 0 && alarms[index - 1].owner == alarm.owner
-      places.append(index == 0 ? 0 : places[index - 1] + (isSame ? 0 : 1))
+  func spreadExpiryTimes(_ timers: [PendingTimer], by gap: Duration) -> [Instant] {
+    var ranks: [Int] = []
+    for (index, pendingTimer) in timers.enumerated() {
+      let hasSameOwner = index > 0 && timers[index - 1].owner == pendingTimer.owner
+      ranks.append(index == 0 ? 0 : ranks[index - 1] + (hasSameOwner ? 0 : 1))
     }
-    let step = distance.microseconds
-    let first = zip(alarms, places).map { $0.due.microseconds - $1 * step }.max() ?? 0
-    return places.map { Instant(microseconds: first + $0 * step) }
+    let step = gap.microseconds
+    let first = zip(timers, ranks).map { $0.due.microseconds - $1 * step }.max() ?? 0
+    return ranks.map { Instant(microseconds: first + $0 * step) }
   }
 
   /// Whether the running view-change timers already expire `gap` apart.
-  public func areTimersSpread(by distance: Duration) -> Bool {
-    let alarms = viewChangeTimers
-    return owners(of: alarms).count > 1 && alarms.map(\.due) == spread(alarms, by: distance)
+  public func areTimersSpread(by gap: Duration) -> Bool {
+    let timers = viewChangeTimers
+    return owners(of: timers).count > 1 && timers.map(\.due) == spreadExpiryTimes(timers, by: gap)
   }
 
-  private func owners(of alarms: [PendingTimer]) -> [Principal] {
+  private func owners(of timers: [PendingTimer]) -> [Principal] {
     var owners: [Principal] = []
-    for alarm in alarms where owners.last != alarm.owner { owners.append(alarm.owner) }
+    for pendingTimer in timers where owners.last != pendingTimer.owner {
+      owners.append(pendingTimer.owner)
+    }
     return owners
   }
 
-  func checkSpread(by distance: Duration) throws(CommandError) {
-    guard distance <= .seconds(3_600) else {
+  func checkSpread(by gap: Duration) throws(CommandError) {
+    guard gap <= .seconds(3_600) else {
       throw CommandError(
         "the gap between timers cannot exceed one hour", help: "300ms is enough to separate them")
     }
@@ -64,16 +66,19 @@ extension World {
   /// Reschedules the view-change timers to expire `gap` apart.
   ///
   /// Timers with equal expiry times fire in replica order.
-  mutating func spreadTimers(by distance: Duration, _ traceEvents: inout [TraceEvent]) {
-    let alarms = viewChangeTimers
-    emit(.fault(.spreadTimers(by: distance)), &traceEvents)
-    for (alarm, due) in zip(alarms, spread(alarms, by: distance)) {
-      actsAsTwin = alarm.isTwin
+  mutating func spreadTimers(by gap: Duration, _ traceEvents: inout [TraceEvent]) {
+    let timers = viewChangeTimers
+    emit(.fault(.spreadTimers(by: gap)), &traceEvents)
+    for (pendingTimer, due) in zip(timers, spreadExpiryTimes(timers, by: gap)) {
+      actsAsTwin = pendingTimer.isTwin
       defer { actsAsTwin = false }
-      let later = PendingTimer(
-        owner: alarm.owner, name: alarm.name, due: due, token: alarm.token, isTwin: alarm.isTwin)
-      eventQueue.set(timer(alarm.owner, alarm.name), later, due: due)
-      if due != alarm.due { emit(.timerSet(alarm.owner, alarm.name, for: due), &traceEvents) }
+      let postponedTimer = PendingTimer(
+        owner: pendingTimer.owner, name: pendingTimer.name, due: due, token: pendingTimer.token,
+        isTwin: pendingTimer.isTwin)
+      eventQueue.set(timerSlot(pendingTimer.owner, pendingTimer.name), postponedTimer, due: due)
+      if due != pendingTimer.due {
+        emit(.timerSet(pendingTimer.owner, pendingTimer.name, for: due), &traceEvents)
+      }
     }
   }
 }

@@ -3,13 +3,13 @@ public import PBFT
 extension ActiveFault: Equatable, Fingerprintable {
   /// Two faults are equal if they have the same behaviour and their adversaries have the same
   /// state.
-  public static func == (one: ActiveFault, other: ActiveFault) -> Bool {
-    one.order == other.order && one.adversary.isEqual(to: other.adversary)
+  public static func == (lhs: ActiveFault, rhs: ActiveFault) -> Bool {
+    lhs.behaviour == rhs.behaviour && lhs.adversary.isEqual(to: rhs.adversary)
   }
 
   public func combine(into fingerprint: inout Fingerprint) {
-    fingerprint.combine(order)
-    adversary.combineMemory(into: &fingerprint)
+    fingerprint.combine(behaviour)
+    adversary.combineState(into: &fingerprint)
   }
 }
 
@@ -20,7 +20,7 @@ extension ActiveFault.Behaviour: Fingerprintable {
     case .equivocation(let plan):
       fingerprint.combine(1, plan.shares, plan.votes)
       if let partner = plan.partner { fingerprint.combine(partner) }
-    case .misconduct(let misconduct): fingerprint.combine(2, misconduct)
+    case .misconduct(let fault): fingerprint.combine(2, fault)
     }
   }
 }
@@ -39,7 +39,7 @@ extension RequestName: Fingerprintable {
 
 extension FaultSpecification: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
-    fingerprint.combine(kind.word, parameter, target)
+    fingerprint.combine(kind.keyword, parameter, target)
   }
 }
 
@@ -67,7 +67,7 @@ extension FaultTarget: Fingerprintable {
 
 extension ClientFault: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
-    fingerprint.combine(word)
+    fingerprint.combine(keyword)
     switch self {
     case .onlyTo(let replica): fingerprint.combine(replica)
     case .slow(let duration): fingerprint.combine(duration)

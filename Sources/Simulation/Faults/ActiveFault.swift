@@ -11,57 +11,59 @@ public struct ActiveFault: Sendable {
     case misconduct(FaultSpecification)
   }
 
-  public let order: Behaviour
+  public let behaviour: Behaviour
   var adversary: any Adversary
 
-  init(_ order: Behaviour) {
-    self.order = order
-    if case .misconduct(let misconduct) = order {
-      reach = misconduct.reach
+  init(_ behaviour: Behaviour) {
+    self.behaviour = behaviour
+    if case .misconduct(let fault) = behaviour {
+      scope = fault.scope
     } else {
-      reach = .everything
+      scope = .everything
     }
     adversary =
-      switch order {
+      switch behaviour {
       case .silence: Silence()
       case .equivocation(let plan) where plan.partner != nil: Accomplice()
       case .equivocation(let plan): Equivocator(plan)
-      case .misconduct(let misconduct): misconduct.adversary
+      case .misconduct(let fault): fault.adversary
       }
   }
 
   /// A one-word label for displaying the fault.
-  public var word: String {
-    switch order {
+  public var label: String {
+    switch behaviour {
     case .silence: "silent"
     case .equivocation(let plan): plan.partner == nil ? "equivocates" : "colludes"
-    case .misconduct(let misconduct): misconduct.kind.word
+    case .misconduct(let fault): fault.kind.keyword
     }
   }
 
   /// The filter that selects the messages that the adversary may change or send.
-  private let reach: FaultTarget
+  private let scope: FaultTarget
 
   /// Returns the messages to send to the recipient in place of `message`; an empty array withholds
   /// it.
   mutating func outgoing(
     _ message: Message, to recipient: Principal, from host: any AdversaryHost, at now: Instant
   ) -> [Outgoing] {
-    guard reach.covers(message, to: recipient, in: host.view) else { return [Outgoing(message)] }
+    guard scope.covers(message, to: recipient, in: host.view) else { return [Outgoing(message)] }
     return host.outgoing(message, to: recipient, through: &adversary, at: now)
   }
 
   /// Returns the extra messages that the adversary sends after the replica has taken a step.
-  mutating func ownMessages(of host: any AdversaryHost, at now: Instant) -> [AddressedMessage] {
-    host.ownMessages(of: &adversary, at: now).filter {
-      reach.covers($0.message, to: $0.to, in: host.view)
+  mutating func unpromptedMessages(of host: any AdversaryHost, at now: Instant)
+    -> [AddressedMessage]
+  {
+    host.unpromptedMessages(of: &adversary, at: now).filter {
+      scope.covers($0.message, to: $0.to, in: host.view)
     }
   }
 
   /// Returns the extra messages that the adversary sends in response to a received message.
   func answers(to message: Message, at host: any AdversaryHost) -> [AddressedMessage] {
     host.answers(of: adversary, to: message).filter {
-      reach.covers($0.message, to: $0.to, in: host.view)
+      scope.covers($0.message, to: $0.to, in: host.view)
     }
   }
 }

@@ -18,7 +18,7 @@ protocol Adversary: Equatable, Sendable {
   ) -> [Outgoing]
 
   /// Returns the messages that the adversary sends unprompted after the replica has taken a step.
-  mutating func ownMessages(of replica: Replica, at now: Instant) -> [AddressedMessage]
+  mutating func unpromptedMessages(of replica: Replica, at now: Instant) -> [AddressedMessage]
 
   /// Returns the adversary's replies to a message, in addition to those of the honest code.
   func answers(to message: Message, at replica: Replica) -> [AddressedMessage]
@@ -29,12 +29,12 @@ protocol Adversary: Equatable, Sendable {
   ) -> [Outgoing]
 
   /// Returns the messages that the adversary sends unprompted under VR or Multi-Paxos.
-  mutating func ownMessages(of nodeContext: FaultyNodeContext, at now: Instant)
+  mutating func unpromptedMessages(of nodeContext: FaultyNodeContext, at now: Instant)
     -> [AddressedMessage]
 
   /// Adds the adversary's mutable state to a fingerprint; the requested fault is covered
   /// separately.
-  func combineMemory(into fingerprint: inout Fingerprint)
+  func combineState(into fingerprint: inout Fingerprint)
 }
 
 /// An outgoing message, with an extra delay before it is sent.
@@ -63,7 +63,9 @@ extension Adversary {
     [Outgoing(replacement(for: message, from: replica) ?? message)]
   }
 
-  mutating func ownMessages(of replica: Replica, at now: Instant) -> [AddressedMessage] { [] }
+  mutating func unpromptedMessages(of replica: Replica, at now: Instant) -> [AddressedMessage] {
+    []
+  }
 
   func answers(to message: Message, at replica: Replica) -> [AddressedMessage] { [] }
 
@@ -73,11 +75,11 @@ extension Adversary {
     [Outgoing(replacement(for: message, from: nodeContext) ?? message)]
   }
 
-  mutating func ownMessages(of nodeContext: FaultyNodeContext, at now: Instant)
+  mutating func unpromptedMessages(of nodeContext: FaultyNodeContext, at now: Instant)
     -> [AddressedMessage]
   { [] }
 
-  func combineMemory(into fingerprint: inout Fingerprint) {}
+  func combineState(into fingerprint: inout Fingerprint) {}
 
   func isEqual(to other: any Adversary) -> Bool { other as? Self == self }
 }
@@ -122,14 +124,14 @@ extension Replica {
     let invented: Request = Request(
       .put(key: "x", value: "INVENTED"), timestamp: Timestamp(1), client: ClientID(0),
       by: requestSigner)
-    let other: Batch =
+    let otherBatch: Batch =
       otherRequest(than: decided.batch).map { Batch([$0]) }
       ?? (decided.batch.isNull ? Batch([invented]) : .null)
-    return vote.altered(.digest(other.digest, other), by: signer)
+    return vote.altered(.digest(otherBatch.digest, otherBatch), by: signer)
   }
 
   /// The signer with which this replica forges a request in a client's name.
-  var requestSigner: Signer { settings.requestsUseMACs ? signer : signer.signing }
+  var requestSigner: Signer { settings.requestsUseMACs ? signer : signer.usingSignatures }
 
   /// A PRE-PREPARE for the given batch, signed by this replica.
   func proposal(_ batch: Batch, at n: SequenceNumber, in view: View) -> Message {
@@ -154,7 +156,9 @@ extension Signer {
   /// signature or by MACs.
   ///
   /// Even with MACs some messages are signed, such as the CHECKPOINT that ends an epoch.
-  func matching(_ message: Message) -> Signer { message.authenticator.isEmpty ? signing : self }
+  func matching(_ message: Message) -> Signer {
+    message.authenticator.isEmpty ? usingSignatures : self
+  }
 }
 
 extension Digest {

@@ -13,7 +13,7 @@ protocol AdversaryHost {
   ) -> [Outgoing]
 
   /// Returns the messages that the adversary sends unprompted after a step.
-  func ownMessages(of adversary: inout any Adversary, at now: Instant) -> [AddressedMessage]
+  func unpromptedMessages(of adversary: inout any Adversary, at now: Instant) -> [AddressedMessage]
 
   /// Returns the adversary's responses to a message, which are sent in addition to the replica's
   /// own.
@@ -26,10 +26,10 @@ protocol AdversaryHost {
   var firstWaitingClient: ClientID? { get }
 
   /// Returns an error if the replica's state makes the fault impossible.
-  func obstacle(to misconduct: FaultSpecification) -> CommandError?
+  func validationError(for fault: FaultSpecification) -> CommandError?
 
   /// Returns an error if the replica's state makes the equivocation impossible.
-  func obstacle(to plan: Equivocation) -> CommandError?
+  func validationError(for plan: Equivocation) -> CommandError?
 }
 
 extension Replica: AdversaryHost {
@@ -40,8 +40,9 @@ extension Replica: AdversaryHost {
     adversary.outgoing(message, to: recipient, from: self, at: now)
   }
 
-  func ownMessages(of adversary: inout any Adversary, at now: Instant) -> [AddressedMessage] {
-    adversary.ownMessages(of: self, at: now)
+  func unpromptedMessages(of adversary: inout any Adversary, at now: Instant) -> [AddressedMessage]
+  {
+    adversary.unpromptedMessages(of: self, at: now)
   }
 
   func answers(of adversary: any Adversary, to message: Message) -> [AddressedMessage] {
@@ -50,10 +51,10 @@ extension Replica: AdversaryHost {
 
   var firstWaitingClient: ClientID? { waiting.first?.request.client }
 
-  func obstacle(to misconduct: FaultSpecification) -> CommandError? {
-    misconduct.obstacle(for: self)
+  func validationError(for fault: FaultSpecification) -> CommandError? {
+    fault.validationError(for: self)
   }
-  func obstacle(to plan: Equivocation) -> CommandError? { plan.obstacle(for: self) }
+  func validationError(for plan: Equivocation) -> CommandError? { plan.validationError(for: self) }
 }
 
 /// VR and Multi-Paxos adversaries send no extra responses, and their faults are valid in any
@@ -66,17 +67,18 @@ extension FaultyNodeContext: AdversaryHost {
     adversary.outgoing(message, to: recipient, from: self)
   }
 
-  func ownMessages(of adversary: inout any Adversary, at now: Instant) -> [AddressedMessage] {
-    adversary.ownMessages(of: self, at: now)
+  func unpromptedMessages(of adversary: inout any Adversary, at now: Instant) -> [AddressedMessage]
+  {
+    adversary.unpromptedMessages(of: self, at: now)
   }
 
   func answers(of adversary: any Adversary, to message: Message) -> [AddressedMessage] { [] }
 
-  var isPrimary: Bool { leads }
+  var isPrimary: Bool { isLeader }
   var firstWaitingClient: ClientID? { nil }
 
-  func obstacle(to misconduct: FaultSpecification) -> CommandError? { nil }
-  func obstacle(to plan: Equivocation) -> CommandError? { nil }
+  func validationError(for fault: FaultSpecification) -> CommandError? { nil }
+  func validationError(for plan: Equivocation) -> CommandError? { nil }
 }
 
 extension World {
@@ -84,7 +86,7 @@ extension World {
   ///
   /// While a twin's effects are being applied, this is the twin's state.
   func adversaryHost(_ replica: ReplicaID) -> any AdversaryHost {
-    guard usesOtherProtocol else { return acting(replica) }
+    guard usesOtherProtocol else { return activeCopy(of: replica) }
     let twin: AnyNode? = actsAsTwin ? twins[replica.index]?.anyNode : nil
     return FaultyNodeContext(
       id: replica, configuration: configuration,

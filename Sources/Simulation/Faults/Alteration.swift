@@ -31,13 +31,13 @@ public indirect enum Alteration: Hashable, Sendable {
   case entry(ViewChangeSet, ViewChangeSet.Entry, Alteration)
 
   /// The keywords that start an alteration, in the order in which the help lists them.
-  public static let words =
+  public static let keywords =
     Message.Field.allCases.map(\.rawValue) + [
       "drop", "repeat", "stale", "corrupt",
     ] + ViewChangeSet.allCases.map(\.rawValue)
 
   /// The keywords of the alterations that apply to an element of C, P, V or O.
-  public static let entryWords = ["view", "n", "digest", "sender", "drop"]
+  public static let entryKeywords = ["view", "n", "digest", "sender", "drop"]
 
   /// The message field that this alteration changes, if any.
   public var field: Message.Field? {

@@ -29,11 +29,11 @@ public enum ClientFault: Hashable, Sendable {
   case writeAsRead
 
   /// A request that the honest code sends to one replica.
-  struct Original {
+  struct OriginalRequest {
     let request: Request
     let to: ReplicaID
     /// Whether the honest client code also sends the request to all other replicas.
-    let isToAll: Bool
+    let isBroadcast: Bool
     /// The primary of the latest view that a correct replica has reached.
     let primary: ReplicaID
   }
@@ -42,27 +42,27 @@ public enum ClientFault: Hashable, Sendable {
   struct OutgoingRequest {
     let request: Request
     let to: ReplicaID
-    var late = Duration(microseconds: 0)
+    var delay = Duration(microseconds: 0)
     /// Whether the request is sent as a READ even if the original was an ordinary REQUEST.
     var isRead: Bool = false
   }
 
   /// Returns the requests that the faulty client sends in place of `original`.
-  func outgoing(_ original: Original, from client: Client) -> [OutgoingRequest] {
+  func outgoing(_ original: OriginalRequest, from client: Client) -> [OutgoingRequest] {
     let (request, replica): (Request, ReplicaID) = (original.request, original.to)
     return switch self {
-    case .onlyTo(let chosen): OnlyTo(chosen).outgoing(original)
+    case .onlyTo(let recipient): SingleRecipient(recipient).outgoing(original)
     case .mute: []
-    case .slow(let duration): [OutgoingRequest(request: request, to: replica, late: duration)]
+    case .slow(let duration): [OutgoingRequest(request: request, to: replica, delay: duration)]
     case .oldTimestamps: [OldTimestamps.outgoing(request, to: replica, from: client)]
     case .twoOperations: TwoOperations.outgoing(original, from: client)
     case .hugeTimestamp: [HugeTimestamp.outgoing(request, to: replica, from: client)]
-    case .impatient: original.toAll(from: client) { _ in request }
+    case .impatient: original.asBroadcast(from: client) { _ in request }
     case .unsigned: [Unsigned.outgoing(request, to: replica, by: client.signer)]
-    case .badMAC(let receivers): [original.spoilt(for: receivers, by: client)]
+    case .badMAC(let receivers): [original.withInvalidMACs(for: receivers, by: client)]
     case .badMACToBackups:
       [
-        original.spoilt(
+        original.withInvalidMACs(
           for: client.signer.authenticator.receivers.filter { $0 != original.primary }, by: client)
       ]
     case .writeAsRead: WriteAsRead.outgoing(original, from: client)
@@ -70,12 +70,12 @@ public enum ClientFault: Hashable, Sendable {
   }
 
   /// Returns an error if this fault is impossible with the given settings.
-  public func obstacle(under settings: Settings) -> CommandError? {
+  public func validationError(under settings: Settings) -> CommandError? {
     switch self {
     case .badMAC([]):
       CommandError("bad-mac needs at least one receiver", help: "write `bad-mac to R1,R2`")
     case .badMAC where !settings.usesMACs, .badMACToBackups where !settings.usesMACs:
-      .needsMACs(word)
+      .needsMACs(keyword)
     case .badMAC where settings.signsRequests, .badMACToBackups where settings.signsRequests:
       CommandError(
         "requests are signed here, and a signature is valid for all replicas or for none",
@@ -89,18 +89,18 @@ public enum ClientFault: Hashable, Sendable {
   }
 
   /// Returns the faulty client's retransmission timeout, given that of an honest client.
-  func patience(_ honest: Duration) -> Duration {
-    self == .impatient ? min(honest, Impatient.pause) : honest
+  func retryTimeout(_ honestTimeout: Duration) -> Duration {
+    self == .impatient ? min(honestTimeout, Impatient.retryInterval) : honestTimeout
   }
 
   /// The keywords of all client faults, in the order in which the help lists them.
-  public static let words = [
+  public static let keywords = [
     "only-to", "mute", "slow", "old-timestamps", "two-operations", "huge-timestamp", "impatient",
     "unsigned", "bad-mac", "write-as-read",
   ]
 
   /// The fault's name in commands and on screen.
-  public var word: String {
+  public var keyword: String {
     switch self {
     case .onlyTo: "only-to"
     case .mute: "mute"
@@ -116,18 +116,19 @@ public enum ClientFault: Hashable, Sendable {
   }
 }
 
-extension ClientFault.Original {
+extension ClientFault.OriginalRequest {
   /// Turns a request to the primary into a broadcast; `requestFor` supplies each replica's request.
-  func toAll(
-    from client: Client, _ choose: (ReplicaID) -> Request
+  func asBroadcast(
+    from client: Client, _ requestFor: (ReplicaID) -> Request
   ) -> [ClientFault.OutgoingRequest] {
     // A retransmission is already a broadcast (§4.1), so it needs no extra recipients.
-    let recipients = isToAll ? [to] : client.settings.members.replicas
-    return recipients.map { ClientFault.OutgoingRequest(request: choose($0), to: $0) }
+    let recipients = isBroadcast ? [to] : client.settings.members.replicas
+    return recipients.map { ClientFault.OutgoingRequest(request: requestFor($0), to: $0) }
   }
 
   /// Returns a copy of the request with invalid MACs for the given replicas (§5.2).
-  func spoilt(for receivers: [ReplicaID], by client: Client) -> ClientFault.OutgoingRequest {
+  func withInvalidMACs(for receivers: [ReplicaID], by client: Client) -> ClientFault.OutgoingRequest
+  {
     ClientFault.OutgoingRequest(
       request: Request(
         request.operation, timestamp: request.timestamp, client: request.client,
@@ -138,13 +139,13 @@ extension ClientFault.Original {
 /// Sends each write to all replicas as a READ, so that it would be executed without being ordered (§5.1).
 enum WriteAsRead {
   static func outgoing(
-    _ original: ClientFault.Original, from client: Client
+    _ original: ClientFault.OriginalRequest, from client: Client
   ) -> [ClientFault.OutgoingRequest] {
     let request: Request = original.request
     if request.operation.isReadOnly {
       return [ClientFault.OutgoingRequest(request: request, to: original.to)]
     }
-    return original.toAll(from: client) { _ in request }.map {
+    return original.asBroadcast(from: client) { _ in request }.map {
       ClientFault.OutgoingRequest(request: request, to: $0.to, isRead: true)
     }
   }
@@ -167,7 +168,7 @@ enum HugeTimestamp {
 /// A client fault that broadcasts each request at once, and retransmits it at short intervals.
 enum Impatient {
   /// The longest time between retransmissions.
-  static let pause = Duration.milliseconds(100)
+  static let retryInterval = Duration.milliseconds(100)
 }
 
 /// A client fault that gives each request the timestamp of the previous request.
@@ -175,36 +176,37 @@ enum OldTimestamps {
   static func outgoing(
     _ request: Request, to replica: ReplicaID, from client: Client
   ) -> ClientFault.OutgoingRequest {
-    let old = Timestamp(request.timestamp.number - 1)
+    let previousTimestamp = Timestamp(request.timestamp.number - 1)
     return ClientFault.OutgoingRequest(
       request: Request(
-        request.operation, timestamp: old, client: client.id, by: client.signer), to: replica)
+        request.operation, timestamp: previousTimestamp, client: client.id, by: client.signer),
+      to: replica)
   }
 }
 
 /// A client fault that sends requests to only one replica, even if no reply arrives.
-struct OnlyTo {
-  let chosen: ReplicaID
+struct SingleRecipient {
+  let recipient: ReplicaID
 
-  init(_ chosen: ReplicaID) { self.chosen = chosen }
+  init(_ recipient: ReplicaID) { self.recipient = recipient }
 
-  func outgoing(_ original: ClientFault.Original) -> [ClientFault.OutgoingRequest] {
+  func outgoing(_ original: ClientFault.OriginalRequest) -> [ClientFault.OutgoingRequest] {
     // Redirect a request for the primary. Of a broadcast, keep only the copy for `recipient`.
-    guard !original.isToAll || original.to == chosen else { return [] }
-    return [ClientFault.OutgoingRequest(request: original.request, to: chosen)]
+    guard !original.isBroadcast || original.to == recipient else { return [] }
+    return [ClientFault.OutgoingRequest(request: original.request, to: recipient)]
   }
 }
 
 /// Sends one operation to the even replicas and another, under the same timestamp, to the odd ones.
 enum TwoOperations {
   static func outgoing(
-    _ original: ClientFault.Original, from client: Client
+    _ original: ClientFault.OriginalRequest, from client: Client
   ) -> [ClientFault.OutgoingRequest] {
     let request: Request = original.request
-    let other = Request(
+    let conflictingRequest = Request(
       .put(key: request.operation.key, value: "other"), timestamp: request.timestamp,
       client: client.id, by: client.signer)
-    return original.toAll(from: client) { $0.index % 2 == 0 ? request : other }
+    return original.asBroadcast(from: client) { $0.index % 2 == 0 ? request : conflictingRequest }
   }
 }
 
@@ -216,7 +218,7 @@ enum Unsigned {
     ClientFault.OutgoingRequest(
       request: Request(
         request.operation, timestamp: request.timestamp, client: request.client,
-        by: signer.corrupting),
+        by: signer.withCorruptSignatures),
       to: replica)
   }
 }

@@ -5,12 +5,12 @@ extension FaultKind {
   ///
   /// A backup may be given a primary's fault, because it leads a later view;
   /// `deferralReason(for:in:)` reports that case.
-  public func obstacle(for replica: ReplicaID, in world: World) -> CommandError? {
-    if let refusal = obstacle(under: world.settings) { return refusal }
+  public func validationError(for replica: ReplicaID, in world: World) -> CommandError? {
+    if let error = validationError(under: world.settings) { return error }
     if world.isCrashed(replica) {
       return CommandError("\(replica) has crashed", help: "run `restart \(replica)` first")
     }
-    if world.activeFaults(of: replica).contains(where: { $0.order == .silence }) {
+    if world.activeFaults(of: replica).contains(where: { $0.behaviour == .silence }) {
       return CommandError(
         "\(replica) is silent and sends no messages",
         help: "run `honest \(replica)` first")
@@ -19,8 +19,8 @@ extension FaultKind {
   }
 
   /// Returns an error if this fault does not fit the cluster's authentication mode.
-  private func obstacle(under settings: Settings) -> CommandError? {
-    if needsMACs, !settings.usesMACs { return .needsMACs(word) }
+  private func validationError(under settings: Settings) -> CommandError? {
+    if needsMACs, !settings.usesMACs { return .needsMACs(keyword) }
     guard self == .inventProofs, settings.usesMACs else { return nil }
     return CommandError(
       "with MACs, a VIEW-CHANGE contains no certificates to forge",
@@ -29,28 +29,28 @@ extension FaultKind {
 
   /// Explains why the fault does not take effect at once, and when it will; returns nil if it can
   /// start immediately.
-  public func delay(for replica: ReplicaID, in world: World) -> String? {
-    world.pbft(replica).flatMap(delay(for:))
+  public func deferralReason(for replica: ReplicaID, in world: World) -> String? {
+    world.pbft(replica).flatMap(deferralReason(for:))
   }
 
   /// Explains why the fault starts only later at a PBFT replica; returns nil if it can start
   /// immediately.
-  func delay(for own: Replica) -> String? {
-    let replica: ReplicaID = own.id
-    guard let led = own.nextLed else {
+  func deferralReason(for replica: Replica) -> String? {
+    let id: ReplicaID = replica.id
+    guard let primaryView = replica.nextViewAsPrimary else {
       return role == .replica
-        ? nil : "the fault starts once \(replica) has joined the cluster and is the primary"
+        ? nil : "the fault starts once \(id) has joined the cluster and is the primary"
     }
     switch role {
-    case .primary where !own.isPrimary:
-      return "\(replica) is a backup in view \(own.view.name), so the fault starts when "
-        + "\(replica) becomes the primary in view \(led.name)"
-    case .newPrimary where !(own.isPrimary && !own.isActive):
-      return "the fault starts when \(replica) becomes the primary of a new view (view "
-        + "\(led.name) at the earliest)"
-    case .replica where self == .usurp && own.isPrimary:
-      return "\(replica) is the primary of view \(own.view.name), so the fault starts when "
-        + "\(replica) is a backup again"
+    case .primary where !replica.isPrimary:
+      return "\(id) is a backup in view \(replica.view.name), so the fault starts when "
+        + "\(id) becomes the primary in view \(primaryView.name)"
+    case .newPrimary where !(replica.isPrimary && !replica.isActive):
+      return "the fault starts when \(id) becomes the primary of a new view (view "
+        + "\(primaryView.name) at the earliest)"
+    case .replica where self == .usurp && replica.isPrimary:
+      return "\(id) is the primary of view \(replica.view.name), so the fault starts when "
+        + "\(id) is a backup again"
     default: return nil
     }
   }
@@ -68,7 +68,7 @@ extension CommandError {
 extension Replica {
   /// Returns the first view, from `first` onwards, in which this replica is the primary; nil if it
   /// is not a member.
-  fileprivate func nextLed(from first: View) -> View? {
+  fileprivate func firstViewAsPrimary(from first: View) -> View? {
     var view = first
     for _ in settings.members.replicas {
       if settings.primary(of: view) == id { return view }
@@ -78,55 +78,56 @@ extension Replica {
   }
 
   /// The next view after the current one in which this replica is the primary.
-  var nextLed: View? {
-    nextLed(from: view.next)
+  var nextViewAsPrimary: View? {
+    firstViewAsPrimary(from: view.next)
   }
 }
 
 extension FaultSpecification {
   /// Returns an error if the fault's kind, parameter or target is impossible for the replica.
-  func obstacle(for replica: ReplicaID, in world: World) -> CommandError? {
-    kind.obstacle(for: replica, in: world) ?? world.adversaryHost(replica).obstacle(to: self)
+  func validationError(for replica: ReplicaID, in world: World) -> CommandError? {
+    kind.validationError(for: replica, in: world)
+      ?? world.adversaryHost(replica).validationError(for: self)
   }
 
   /// Returns an error if the fault's parameter or target is impossible for a PBFT replica.
-  func obstacle(for own: Replica) -> CommandError? {
-    let replica: ReplicaID = own.id
-    if let refusal = parameterObstacle(for: own) { return refusal }
-    if let views = target.views, let refusal = obstacle(own, views) { return refusal }
-    if let numbers = target.numbers {
-      guard concernsNumbers else {
+  func validationError(for replica: Replica) -> CommandError? {
+    let id: ReplicaID = replica.id
+    if let error = parameterError(for: replica) { return error }
+    if let views = target.views, let error = viewRangeError(replica, views) { return error }
+    if let sequences = target.numbers {
+      guard affectsSequencedMessages else {
         return CommandError(
-          "\(kind.word) affects messages that have no sequence number", help: "remove `n …`")
+          "\(kind.keyword) affects messages that have no sequence number", help: "remove `n …`")
       }
-      if numbers.upperBound <= own.low {
+      if sequences.upperBound <= replica.low {
         return CommandError(
-          "\(numbers.upperBound.label) is at or below the low watermark (h = "
-            + "\(own.low.number)), so \(replica) sends no more messages for it",
-          help: "use \(own.low.next) or higher")
+          "\(sequences.upperBound.label) is at or below the low watermark (h = "
+            + "\(replica.low.number)), so \(id) sends no more messages for it",
+          help: "use \(replica.low.next) or higher")
       }
     }
-    if let recipients = target.recipients, !recipients.contains(where: reaches) {
+    if let recipients = target.recipients, !recipients.contains(where: canAffect) {
       return CommandError(
-        "\(recipients[0]) receives none of the messages that \(kind.word) affects",
+        "\(recipients[0]) receives none of the messages that \(kind.keyword) affects",
         help: isForClients ? "name a client" : "name a replica")
     }
     return nil
   }
 
-  private func parameterObstacle(for own: Replica) -> CommandError? {
+  private func parameterError(for replica: Replica) -> CommandError? {
     switch (kind, parameter) {
-    case (.askForView, .view(let view)) where view <= own.view:
+    case (.askForView, .view(let view)) where view <= replica.view:
       CommandError(
-        "\(own.id) is already in view \(own.view.name), so a VIEW-CHANGE for view "
-          + "\(view.name) would be ignored", help: "use view \(own.view.next.name) or higher")
-    case (.forgeSender, .replica(own.id)):
-      CommandError("\(own.id) cannot impersonate itself", help: "name another replica")
+        "\(replica.id) is already in view \(replica.view.name), so a VIEW-CHANGE for view "
+          + "\(view.name) would be ignored", help: "use view \(replica.view.next.name) or higher")
+    case (.forgeSender, .replica(replica.id)):
+      CommandError("\(replica.id) cannot impersonate itself", help: "name another replica")
     case (.slow, .time(let pause)) where pause > .seconds(3_600):
       CommandError(
         "the delay cannot exceed one hour",
         help: "use `withhold PRE-PREPARE` to stop proposals altogether")
-    case (.repeatVotes, .count(let count)) where !FaultKind.counts.contains(count):
+    case (.repeatVotes, .count(let count)) where !FaultKind.repeatCountRange.contains(count):
       CommandError("the count \(count) is out of range", help: "give \(kind.parameterHelp)")
     default: nil
     }
@@ -134,38 +135,39 @@ extension FaultSpecification {
 
   /// Returns an error if the fault cannot act in any of the views, because they are over or the
   /// replica lacks the required role in them.
-  private func obstacle(_ own: Replica, _ views: ClosedRange<View>) -> CommandError? {
+  private func viewRangeError(_ replica: Replica, _ views: ClosedRange<View>) -> CommandError? {
     if kind == .askForView {
       guard case .view(let view) = parameter, !views.contains(view) else { return nil }
       return CommandError(
         "view \(view.name) is outside the given range of views", help: "remove `v …`")
     }
-    guard views.upperBound >= own.view else {
+    guard views.upperBound >= replica.view else {
       return CommandError(
-        "\(own.id) is already in view \(own.view.name) and cannot return to an earlier view",
-        help: "use view \(own.view.name) or higher")
+        "\(replica.id) is already in view \(replica.view.name) and cannot return to an earlier view",
+        help: "use view \(replica.view.name) or higher")
     }
-    guard let next = own.nextLed else {
+    guard let nextPrimaryView = replica.nextViewAsPrimary else {
       return kind.role == .replica
         ? nil
         : CommandError(
-          "\(own.id) is not a member, so it is not the primary of any view", help: "remove `v …`")
+          "\(replica.id) is not a member, so it is not the primary of any view",
+          help: "remove `v …`")
     }
-    let current = own.isPrimary ? own.view : next
-    let led =
-      kind.role == .newPrimary && (own.isActive || current == View(0))
-      ? next : current
+    let earliestPrimaryView = replica.isPrimary ? replica.view : nextPrimaryView
+    let primaryView =
+      kind.role == .newPrimary && (replica.isActive || earliestPrimaryView == View(0))
+      ? nextPrimaryView : earliestPrimaryView
     guard kind.role != .replica, kind != .wrongView,
-      max(led, views.lowerBound) > views.upperBound
-        || !own.leads(max(own.view, views.lowerBound)...views.upperBound, from: led)
+      max(primaryView, views.lowerBound) > views.upperBound
+        || !replica.leads(max(replica.view, views.lowerBound)...views.upperBound, from: primaryView)
     else { return nil }
     return CommandError(
-      "this fault needs a primary, and \(own.id) is not the primary of any of the given views",
-      help: "\(own.id) is the primary of view \(led.name)")
+      "this fault needs a primary, and \(replica.id) is not the primary of any of the given views",
+      help: "\(replica.id) is the primary of view \(primaryView.name)")
   }
 
   /// Whether the messages that this fault changes carry a sequence number.
-  private var concernsNumbers: Bool {
+  private var affectsSequencedMessages: Bool {
     switch (kind, parameter) {
     case (.withhold, .message(let kind)):
       switch kind {
@@ -187,7 +189,7 @@ extension FaultSpecification {
     kind == .lieToClients || (kind == .withhold && parameter == .message(.reply))
   }
 
-  private func reaches(_ recipient: Principal) -> Bool {
+  private func canAffect(_ recipient: Principal) -> Bool {
     switch recipient {
     case .client: isForClients || kind == .forgeSender || kind == .badMAC
     case .replica: !isForClients
@@ -198,7 +200,7 @@ extension FaultSpecification {
 extension Replica {
   /// Whether this replica is the primary of a view in the range that is no earlier than
   /// `primaryView`.
-  fileprivate func leads(_ views: ClosedRange<View>, from led: View) -> Bool {
-    nextLed(from: max(led, views.lowerBound)).map(views.contains) ?? false
+  fileprivate func leads(_ views: ClosedRange<View>, from primaryView: View) -> Bool {
+    firstViewAsPrimary(from: max(primaryView, views.lowerBound)).map(views.contains) ?? false
   }
 }

@@ -6,16 +6,16 @@ extension FaultKind {
   public func suggestion(for replica: ReplicaID, in world: World) -> Command {
     let host: any AdversaryHost = world.adversaryHost(replica)
     let others = world.machines.filter { $0 != replica }
-    let last = Principal.replica(others[others.count - 1])
+    let lastPeer = Principal.replica(others[others.count - 1])
     var parameter: FaultSpecification.Parameter?
     var target = FaultTarget.everything
-    switch form {
-    case .none: if self == .badMAC { target = FaultTarget(to: [last]) }
+    switch parameterForm {
+    case .none: if self == .badMAC { target = FaultTarget(to: [lastPeer]) }
     case .message:
       // A primary withholds its proposals from one backup; a backup withholds its votes.
-      let known = world.settings.protocol
-      parameter = .message(host.isPrimary ? known.proposalKind : known.voteKind)
-      if host.isPrimary { target = FaultTarget(to: [last]) }
+      let currentProtocol = world.settings.protocol
+      parameter = .message(host.isPrimary ? currentProtocol.proposalKind : currentProtocol.voteKind)
+      if host.isPrimary { target = FaultTarget(to: [lastPeer]) }
     case .client:
       parameter = .client(host.firstWaitingClient ?? world.clients[0].id)
     case .time:

@@ -6,9 +6,9 @@ extension FaultKind {
 
   /// A description of the faulty replica's behaviour, as a sentence without its subject and full
   /// stop.
-  public var sentence: String { texts.sentence }
+  public var explanation: String { texts.explanation }
 
-  private var texts: (title: String, sentence: String) {
+  private var texts: (title: String, explanation: String) {
     switch self {
     case .wrongDigest:
       (
@@ -192,12 +192,12 @@ extension FaultKind {
   public func title(under settings: Settings) -> String { texts(under: settings).title }
 
   /// Returns the description of the faulty behaviour, worded for the cluster's authentication mode.
-  public func sentence(under settings: Settings) -> String { texts(under: settings).sentence }
+  public func explanation(under settings: Settings) -> String { texts(under: settings).explanation }
 
   /// Returns the title and description, adapted to the authentication mode.
   ///
   /// With MACs, a VIEW-CHANGE contains unsigned claims instead of certificates.
-  private func texts(under settings: Settings) -> (title: String, sentence: String) {
+  private func texts(under settings: Settings) -> (title: String, explanation: String) {
     switch self {
     case .hideProofs where settings.usesMACs:
       (
@@ -229,8 +229,8 @@ extension FaultKind {
     case .censor: "the client to censor"
     case .slow: "the delay per proposal (backups tolerate just under the timeout T)"
     case .repeatVotes:
-      "the number of copies of each vote, \(Self.counts.lowerBound) to "
-        + "\(Self.counts.upperBound)"
+      "the number of copies of each vote, \(Self.repeatCountRange.lowerBound) to "
+        + "\(Self.repeatCountRange.upperBound)"
     case .askForView: "the view to request"
     case .forgeSender: "the replica to impersonate"
     case .wrongVotes: "the field to falsify (digest, view or number)"

@@ -65,7 +65,7 @@ public enum FaultKind: String, Hashable, Sendable, CaseIterable {
   }
 
   /// The fault's name in the scenario language.
-  public var word: String { rawValue }
+  public var keyword: String { rawValue }
 
   public var role: Role {
     switch self {
@@ -82,7 +82,7 @@ public enum FaultKind: String, Hashable, Sendable, CaseIterable {
   }
 
   /// Whether this fault exists in the given protocol.
-  public func isOf(_ protocol: ReplicationProtocol) -> Bool {
+  public func applies(to protocol: ReplicationProtocol) -> Bool {
     switch self {
     // These exploit votes and logs that no certificate backs.
     case .falseVotes, .hideLog, .inventLog, .replaceLog: !`protocol`.hasCertificates
@@ -101,12 +101,12 @@ public enum FaultKind: String, Hashable, Sendable, CaseIterable {
 
   /// Whether this fault is available with the cluster's protocol and authentication mode.
   public func isAvailable(under settings: Settings) -> Bool {
-    isOf(settings.protocol) && (settings.usesMACs ? self != .inventProofs : !needsMACs)
+    applies(to: settings.protocol) && (settings.usesMACs ? self != .inventProofs : !needsMACs)
   }
 
   /// Returns the protocol's faults that do not need MACs, in menu order.
   public static func all(in protocol: ReplicationProtocol) -> [FaultKind] {
-    allCases.filter { $0.isOf(`protocol`) && !$0.needsMACs }
+    allCases.filter { $0.applies(to: `protocol`) && !$0.needsMACs }
   }
 
   /// Returns the faults that are available with the given settings.
@@ -114,7 +114,7 @@ public enum FaultKind: String, Hashable, Sendable, CaseIterable {
     allCases.filter { $0.isAvailable(under: settings) }
   }
 
-  public var form: ParameterForm {
+  public var parameterForm: ParameterForm {
     switch self {
     case .withhold: .message
     case .censor: .client
@@ -122,20 +122,20 @@ public enum FaultKind: String, Hashable, Sendable, CaseIterable {
     case .repeatVotes: .count
     case .askForView: .view
     case .forgeSender: .replica
-    case .wrongVotes: .words(WrongVotes.Part.allCases.map(\.rawValue))
-    case .bogusState: .words(BogusState.Lie.allCases.map(\.rawValue))
+    case .wrongVotes: .words(WrongVotes.Field.allCases.map(\.rawValue))
+    case .bogusState: .words(BogusState.Variant.allCases.map(\.rawValue))
     case .thinNewView: .words(InsufficientNewView.Flaw.allCases.map(\.rawValue))
     default: .none
     }
   }
 
   /// The allowed number of copies of each vote for the `repeat-votes` fault.
-  public static let counts = 2...20
+  public static let repeatCountRange = 2...20
 
   /// Whether a replica can have several faults of this kind with different parameters.
   ///
   /// Otherwise a new fault replaces the earlier one.
-  var adds: Bool {
+  var allowsMultipleInstances: Bool {
     switch self {
     case .withhold, .censor, .forgeSender, .wrongVotes: true
     default: false
@@ -145,7 +145,7 @@ public enum FaultKind: String, Hashable, Sendable, CaseIterable {
 
 extension FaultSpecification {
   /// The filter that selects the messages passed to the adversary.
-  var reach: FaultTarget {
+  var scope: FaultTarget {
     switch kind {
     // An adversary that skips a sequence number must also shift all later ones.
     case .skipNumber: FaultTarget(to: target.recipients, views: target.views)
@@ -164,7 +164,7 @@ extension FaultSpecification {
     case (.secondProposal, _): SecondProposal()
     case (.repeatRequest, _): RepeatedRequest()
     case (.inventRequest, _): InventedRequest()
-    case (.skipNumber, _): SkippedNumber(numbers: target.numbers)
+    case (.skipNumber, _): SkippedSequenceNumber(sequences: target.numbers)
     case (.beyondWindow, _): BeyondWindow()
     case (.censor, .client(let client)): Censor(client: client)
     case (.slow, .time(let pause)): SlowPrimary(pause: pause)
@@ -172,21 +172,22 @@ extension FaultSpecification {
     case (.withhold, .message(let kind)): Withholding(kind: kind)
     case (.usurp, _): ProposingBackup()
     case (.wrongVotes, .word(let word)):
-      WrongVotes(part: WrongVotes.Part(rawValue: word) ?? .digest)
-    case (.wrongVotes, _): WrongVotes(part: .digest)
+      WrongVotes(field: WrongVotes.Field(rawValue: word) ?? .digest)
+    case (.wrongVotes, _): WrongVotes(field: .digest)
     case (.repeatVotes, .count(let count)): RepeatedVotes(count: count)
     case (.lieToClients, _): WrongReplies()
     case (.askForView, .view(let view)): AskForView(view: view)
     case (.hideProofs, _): HiddenProofs()
     case (.inventProofs, _): InventedProofs()
     case (.inventCheckpoint, _): InventedCheckpoint()
-    case (.twoFaced, _): ConflictingViewChanges(isDirected: target.recipients != nil)
+    case (.twoFaced, _): ConflictingViewChanges(hasNamedRecipients: target.recipients != nil)
     case (.wrongCheckpoints, _): WrongCheckpoints()
-    case (.bogusState, .word(let word)): BogusState(lie: BogusState.Lie(rawValue: word) ?? .data)
-    case (.bogusState, _): BogusState(lie: .data)
-    case (.forgeSender, .replica(let name)): ForgedSender(name: name)
+    case (.bogusState, .word(let word)):
+      BogusState(variant: BogusState.Variant(rawValue: word) ?? .data)
+    case (.bogusState, _): BogusState(variant: .data)
+    case (.forgeSender, .replica(let claimedSender)): ForgedSender(claimedSender: claimedSender)
     case (.omitInNewView, _): OmittingNewView()
-    case (.twoNewViews, _): TwoNewViews(isDirected: target.recipients != nil)
+    case (.twoNewViews, _): TwoNewViews(hasNamedRecipients: target.recipients != nil)
     case (.thinNewView, .word(let word)):
       InsufficientNewView(flaw: InsufficientNewView.Flaw(rawValue: word) ?? .few)
     case (.thinNewView, _): InsufficientNewView(flaw: .few)

@@ -11,16 +11,16 @@ struct FaultyNodeContext {
   var signer: Signer { configuration.signer(of: .replica(id)) }
   var settings: Settings { node.settings }
   var view: View { node.stand?.view ?? View(0) }
-  var leads: Bool { node.portrait(ofLast: 0).leads }
-  var others: [ReplicaID] { settings.cluster.replicas.filter { $0 != id } }
+  var isLeader: Bool { node.truncatedSummary(ofLast: 0).leads }
+  var otherReplicas: [ReplicaID] { settings.cluster.replicas.filter { $0 != id } }
 
   /// The logged batches that have not been executed, in order of sequence number.
-  var open: [(sequence: SequenceNumber, batch: Batch)] {
+  var unexecutedEntries: [(sequence: SequenceNumber, batch: Batch)] {
     node.builtIn?.loggedBatches(after: node.executed) ?? []
   }
 
   /// The type that builds messages for the replica's protocol.
-  var messages: any MessageBuilder.Type {
+  var messageBuilder: any MessageBuilder.Type {
     guard let builder = configuration.settings.protocol.nodeType else {
       preconditionFailure("faults cannot be injected into a custom protocol")
     }
@@ -33,25 +33,25 @@ struct FaultyNodeContext {
 
   /// Unwraps a VR or Multi-Paxos message that this replica created; returns nil for any other
   /// message.
-  func own(_ message: Message) -> CrashTolerantMessage? {
+  func ownMessage(in message: Message) -> CrashTolerantMessage? {
     guard case .benign(let message) = message, message.replica == id else { return nil }
     return message
   }
 
   /// Returns the batch and sequence number if the message is this replica's own proposal.
   func proposal(in message: Message) -> (batch: Batch, sequence: SequenceNumber)? {
-    switch own(message)?.content {
+    switch ownMessage(in: message)?.content {
     case .prepare(let batch, let n, _), .accept(let batch, let n, _): (batch, n)
     default: nil
     }
   }
 
-  func propose(_ batch: Batch, at n: SequenceNumber) -> Message {
-    makeMessage(messages.proposal(of: batch, at: n, committed: node.executed), in: view)
+  func makeProposal(_ batch: Batch, at n: SequenceNumber) -> Message {
+    makeMessage(messageBuilder.proposal(of: batch, at: n, committed: node.executed), in: view)
   }
 
   /// A batch with one forged request, which the named client never sent.
-  var invented: Batch {
+  var forgedBatch: Batch {
     Batch([
       Request(
         .put(key: "x", value: "INVENTED"), timestamp: Timestamp(1), client: ClientID(0), by: signer)

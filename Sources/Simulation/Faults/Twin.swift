@@ -14,13 +14,13 @@ struct Twin: Equatable, Sendable {
   /// Unlisted participants are connected to both copies.
   var groups: [[Principal]]
 
-  var first: [Principal] { groups.first ?? [] }
-  var second: [Principal] { groups.last ?? [] }
+  var firstGroup: [Principal] { groups.first ?? [] }
+  var secondGroup: [Principal] { groups.last ?? [] }
 
   /// Whether a participant exchanges messages with the twin or, if `isSecond` is false, with the
   /// original.
-  func talks(_ other: Principal, toSecond isSecond: Bool) -> Bool {
-    isSecond ? !first.contains(other) : !second.contains(other)
+  func connects(_ other: Principal, toSecondCopy isSecond: Bool) -> Bool {
+    isSecond ? !firstGroup.contains(other) : !secondGroup.contains(other)
   }
 
   /// Delivers a message to the twin.

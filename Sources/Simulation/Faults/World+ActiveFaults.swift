@@ -12,18 +12,19 @@ extension World {
   ///
   /// Silence excludes all other faults. A new equivocation replaces an earlier one, and most other
   /// faults also replace an earlier fault of the same kind.
-  mutating func addFault(_ replica: ReplicaID, _ order: ActiveFault.Behaviour) {
-    let one = replica.index
-    byzantineMask |= 1 << UInt16(one)
-    activeFaults[one].removeAll { old in
-      switch (order, old.order) {
+  mutating func addFault(_ replica: ReplicaID, _ behaviour: ActiveFault.Behaviour) {
+    let replicaIndex = replica.index
+    byzantineMask |= 1 << UInt16(replicaIndex)
+    activeFaults[replicaIndex].removeAll { old in
+      switch (behaviour, old.behaviour) {
       case (.silence, _), (_, .silence), (.equivocation, .equivocation): true
       case (.misconduct(let new), .misconduct(let old)):
-        new.kind == old.kind && (!new.kind.adds || new.parameter == old.parameter)
+        new.kind == old.kind
+          && (!new.kind.allowsMultipleInstances || new.parameter == old.parameter)
       default: false
       }
     }
-    activeFaults[one].append(ActiveFault(order))
+    activeFaults[replicaIndex].append(ActiveFault(behaviour))
   }
 
   /// Ends all Byzantine faults of a replica.
@@ -38,26 +39,26 @@ extension World {
     _ message: Message, of replica: ReplicaID, to: Principal, author: Int?,
     _ traceEvents: inout [TraceEvent]
   ) {
-    let one = replica.index
+    let replicaIndex = replica.index
     let host: any AdversaryHost = adversaryHost(replica)
-    var leaving = [Outgoing(message)]
-    for index in activeFaults[one].indices where index != author {
+    var messagesToSend = [Outgoing(message)]
+    for index in activeFaults[replicaIndex].indices where index != author {
       var next: [Outgoing] = []
-      for outgoing in leaving {
-        let allowed = activeFaults[one][index].outgoing(
+      for outgoing in messagesToSend {
+        let replacements = activeFaults[replicaIndex][index].outgoing(
           outgoing.message, to: to, from: host, at: now)
-        for later in allowed {
-          let delay = outgoing.delay.microseconds + later.delay.microseconds
-          next.append(Outgoing(later.message, after: Duration(microseconds: delay)))
+        for replacement in replacements {
+          let delay = outgoing.delay.microseconds + replacement.delay.microseconds
+          next.append(Outgoing(replacement.message, after: Duration(microseconds: delay)))
         }
       }
-      leaving = next
+      messagesToSend = next
     }
     let from = Principal.replica(replica)
-    for outgoing in leaving {
+    for outgoing in messagesToSend {
       transmit(outgoing.message, from: from, to: to, after: outgoing.delay, &traceEvents)
     }
-    if leaving.isEmpty {
+    if messagesToSend.isEmpty {
       lastMessageID += 1
       let id = lastMessageID
       emit(.drop(id: id, message, from: from, to: to, .withheld), &traceEvents)
@@ -67,10 +68,10 @@ extension World {
   /// Sends the extra messages that a replica's adversaries create after the replica has taken a
   /// step.
   mutating func sendUnpromptedMessages(of replica: ReplicaID, _ traceEvents: inout [TraceEvent]) {
-    let one = replica.index
+    let replicaIndex = replica.index
     let host: any AdversaryHost = adversaryHost(replica)
-    for index in activeFaults[one].indices {
-      for (message, to) in activeFaults[one][index].ownMessages(of: host, at: now) {
+    for index in activeFaults[replicaIndex].indices {
+      for (message, to) in activeFaults[replicaIndex][index].unpromptedMessages(of: host, at: now) {
         sendThroughAdversaries(message, of: replica, to: to, author: index, &traceEvents)
       }
     }
@@ -80,10 +81,10 @@ extension World {
   mutating func sendAdversaryAnswers(
     to message: Message, _ replica: ReplicaID, _ traceEvents: inout [TraceEvent]
   ) {
-    let one = replica.index
+    let replicaIndex = replica.index
     let host: any AdversaryHost = adversaryHost(replica)
-    for index in activeFaults[one].indices {
-      for (answer, to) in activeFaults[one][index].answers(to: message, at: host) {
+    for index in activeFaults[replicaIndex].indices {
+      for (answer, to) in activeFaults[replicaIndex][index].answers(to: message, at: host) {
         sendThroughAdversaries(answer, of: replica, to: to, author: index, &traceEvents)
       }
     }
@@ -101,11 +102,11 @@ extension World {
   /// Returns the proposals that a replica sent under `equivocate` in its current view; nil if it
   /// has not equivocated there.
   package func conflictingProposals(of replica: ReplicaID) -> ConflictingProposals? {
-    for misbehaviour in activeFaults(of: replica) {
-      guard let told = (misbehaviour.adversary as? Equivocator)?.told,
-        told.view == viewStatus(of: replica)?.view
+    for fault in activeFaults(of: replica) {
+      guard let proposals = (fault.adversary as? Equivocator)?.sentProposals,
+        proposals.view == viewStatus(of: replica)?.view
       else { continue }
-      return ConflictingProposals(sequence: told.sequence, digests: told.digests)
+      return ConflictingProposals(sequence: proposals.sequence, digests: proposals.digests)
     }
     return nil
   }

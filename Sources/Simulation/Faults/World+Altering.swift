@@ -7,7 +7,7 @@ extension World {
     let envelope = try find(reference).envelope
     // The network can corrupt any message, so the sender need not be faulty.
     if alteration == .corrupt { return }
-    try checkLeavesFaulty(envelope)
+    try checkSenderIsFaulty(envelope)
     if case .repeated(let duration) = alteration {
       guard duration <= .seconds(3_600) else {
         throw CommandError(
@@ -15,14 +15,14 @@ extension World {
       }
     }
     if case .sender(let other) = alteration { try check(.replica(other)) }
-    if alteration == .stale, earlier(than: envelope) == nil {
+    if alteration == .stale, earlierMessage(than: envelope) == nil {
       throw CommandError(
         "\(envelope.from) sent no other \(envelope.message.kind.rawValue) to "
           + "\(envelope.to) before #\(envelope.id)",
         help: "only the last \(RecentDeliveries.size) delivered messages are remembered")
     }
     if let field = alteration.field, !envelope.message.kind.fields.contains(field) {
-      throw Self.misses(field, envelope.message.kind)
+      throw Self.missingFieldError(field, envelope.message.kind)
     }
     if case .digest(let name) = alteration {
       _ = try resolve(name)
@@ -33,7 +33,7 @@ extension World {
     }
   }
 
-  private func checkLeavesFaulty(_ envelope: Envelope) throws(CommandError) {
+  private func checkSenderIsFaulty(_ envelope: Envelope) throws(CommandError) {
     switch envelope.from {
     case .replica(let replica) where !isFaulty(replica):
       throw CommandError(
@@ -51,12 +51,14 @@ extension World {
 
   /// Returns an error such as `CHECKPOINT has no view field to alter; you can alter n, digest and
   /// sender`.
-  private static func misses(_ field: Message.Field, _ kind: Message.Kind) -> CommandError {
+  private static func missingFieldError(_ field: Message.Field, _ kind: Message.Kind)
+    -> CommandError
+  {
     let names = kind.fields.map(\.rawValue)
-    let possible = names.count > 1 ? names.dropLast().joined(separator: ", ") + " and " : ""
+    let leadingNames = names.count > 1 ? names.dropLast().joined(separator: ", ") + " and " : ""
     return CommandError(
       "\(kind.rawValue) has no \(field.rawValue) field to alter",
-      help: names.last.map { "you can alter \(possible)\($0)" }
+      help: names.last.map { "you can alter \(leadingNames)\($0)" }
         ?? "use drop, repeat, stale or corrupt")
   }
 
@@ -64,31 +66,33 @@ extension World {
   mutating func alter(
     _ reference: MessageReference, _ alteration: Alteration, _ traceEvents: inout [TraceEvent]
   ) {
-    let (place, envelope) = checked(try find(reference))
+    let (slot, envelope) = assumingValidated(try find(reference))
     switch alteration {
     case .withheld:
-      eventQueue.removeMessage(at: place)
+      eventQueue.removeMessage(at: slot)
       emit(envelope.dropEvent(.withheld), &traceEvents)
     case .repeated(let duration):
-      copy(envelope, due: (envelope.due ?? now) + duration, &traceEvents)
+      scheduleDuplicate(envelope, due: (envelope.due ?? now) + duration, &traceEvents)
     case .stale:
-      guard let message = earlier(than: envelope) else {
+      guard let message = earlierMessage(than: envelope) else {
         preconditionFailure("nothing earlier is known than \(envelope), which was checked")
       }
-      replace(place, envelope, message, alteration, &traceEvents)
+      replace(slot, envelope, message, alteration, &traceEvents)
     case .corrupt:
-      let noise: Signer = configuration.signer(of: envelope.from).corrupting
-        .making(envelope.message.authenticator)
-      replace(place, envelope, envelope.message.altered(nil, by: noise), alteration, &traceEvents)
+      let corruptingSigner: Signer = configuration.signer(of: envelope.from).withCorruptSignatures
+        .withAuthenticator(envelope.message.authenticator)
+      replace(
+        slot, envelope, envelope.message.altered(nil, by: corruptingSigner), alteration,
+        &traceEvents)
     case .entry(let set, let entry, let inner):
       let altered = message(envelope.message, with: set, entry, inner, by: signer(of: envelope))
-      replace(place, envelope, altered, alteration, &traceEvents)
+      replace(slot, envelope, altered, alteration, &traceEvents)
     case .view, .sequence, .digest, .sender, .result:
       guard let change = change(alteration) else {
         preconditionFailure("\(alteration) changes no field")
       }
       let altered = envelope.message.altered(change, by: signer(of: envelope))
-      replace(place, envelope, altered, alteration, &traceEvents)
+      replace(slot, envelope, altered, alteration, &traceEvents)
     }
   }
 
@@ -102,7 +106,7 @@ extension World {
     // Authenticate like the original: with MACs for the same receivers and keys, or with a
     // signature.
     return (allReplicas.epochSigner(of: sender) ?? configuration.signer(of: .replica(sender)))
-      .making(envelope.message.authenticator)
+      .withAuthenticator(envelope.message.authenticator)
   }
 
   /// Returns the field change that an alteration describes, or nil if it changes no field.
@@ -111,7 +115,7 @@ extension World {
     case .view(let view): return .view(view)
     case .sequence(let n): return .sequence(n)
     case .digest(let name):
-      let (digest, batch) = checked(try resolve(name))
+      let (digest, batch) = assumingValidated(try resolve(name))
       return .digest(digest, batch)
     case .sender(let replica): return .sender(replica)
     case .result(let result): return .result(result)
@@ -121,11 +125,11 @@ extension World {
 
   /// Replaces an in-flight message, keeping its ID and delivery time.
   private mutating func replace(
-    _ place: Int, _ envelope: Envelope, _ message: Message, _ alteration: Alteration,
+    _ slot: Int, _ envelope: Envelope, _ message: Message, _ alteration: Alteration,
     _ traceEvents: inout [TraceEvent]
   ) {
-    eventQueue.replaceMessage(at: place, with: envelope.copy(message: message))
-    assignDigestLetter(message)
+    eventQueue.replaceMessage(at: slot, with: envelope.copy(message: message))
+    assignRequestLabel(message)
     emit(
       .alter(id: envelope.id, message, from: envelope.from, to: envelope.to, alteration),
       &traceEvents)
@@ -133,9 +137,9 @@ extension World {
 
   /// Returns the latest earlier message of the same kind, on the same link, that has different
   /// contents.
-  private func earlier(than envelope: Envelope) -> Message? {
+  private func earlierMessage(than envelope: Envelope) -> Message? {
     var latest: Envelope?
-    for other in recentDeliveries.copies + inFlight
+    for other in recentDeliveries.envelopes + inFlight
     where other.id < envelope.id && other.id > latest?.id ?? 0 && other.from == envelope.from
       && other.to == envelope.to && other.message.kind == envelope.message.kind
       && other.message != envelope.message
@@ -174,12 +178,12 @@ extension World {
     }
     if case .sender(let other) = inner { try check(.replica(other)) }
     if case .digest(let name) = inner { _ = try resolve(name) }
-    let known = message.entries(of: set)
-    guard known.contains(entry) else {
+    let entries = message.entries(of: set)
+    guard entries.contains(entry) else {
       throw CommandError(
         "\(set.rawValue) has no entry for \(entry.name) in this message",
-        help: known.isEmpty
-          ? "the set is empty" : "its entries are \(known.map(\.name).joined(separator: ", "))")
+        help: entries.isEmpty
+          ? "the set is empty" : "its entries are \(entries.map(\.name).joined(separator: ", "))")
     }
   }
 
@@ -193,9 +197,9 @@ extension World {
     /// Alters or removes the target entry if `elements` belong to the target set; otherwise returns
     /// them unchanged.
     func altered<Element: ViewChangeElement>(
-      _ elements: [Element], in other: ViewChangeSet
+      _ elements: [Element], in containingSet: ViewChangeSet
     ) -> [Element] {
-      guard set == other else { return elements }
+      guard set == containingSet else { return elements }
       return elements.compactMap { element in
         element.entry == entry ? change.map { element.altered($0, by: key) } : element
       }

@@ -5,7 +5,7 @@ extension World {
   /// The plan by which a replica equivocates; nil if it does not.
   package func equivocation(of replica: ReplicaID) -> Equivocation? {
     for fault in activeFaults[replica.index] {
-      if case .equivocation(let plan) = fault.order { return plan }
+      if case .equivocation(let plan) = fault.behaviour { return plan }
     }
     return nil
   }
@@ -18,7 +18,7 @@ extension World {
 
   /// Sends the unprompted messages of a replica's adversaries, and of any replicas that collude
   /// with it.
-  mutating func sendOwnMessages(of replica: ReplicaID, _ traceEvents: inout [TraceEvent]) {
+  mutating func sendAdversaryMessages(of replica: ReplicaID, _ traceEvents: inout [TraceEvent]) {
     let primary: ReplicaID = equivocation(of: replica)?.partner ?? replica
     guard equivocation(of: primary) != nil, !isCrashed(primary) else {
       return sendUnpromptedMessages(of: replica, &traceEvents)
@@ -27,10 +27,11 @@ extension World {
     update(Equivocator.self, of: primary) { $0.accomplices = accomplices }
     guard !accomplices.isEmpty else { return sendUnpromptedMessages(of: replica, &traceEvents) }
     sendUnpromptedMessages(of: primary, &traceEvents)
-    let sent: Equivocator.SentProposals? =
-      activeFaults[primary.index].lazy.compactMap { ($0.adversary as? Equivocator)?.told }.first
+    let proposals: Equivocator.SentProposals? =
+      activeFaults[primary.index].lazy.compactMap { ($0.adversary as? Equivocator)?.sentProposals }
+      .first
     for accomplice in accomplices {
-      if let sent { update(Accomplice.self, of: accomplice) { $0.learn(sent) } }
+      if let proposals { update(Accomplice.self, of: accomplice) { $0.learn(proposals) } }
       sendUnpromptedMessages(of: accomplice, &traceEvents)
     }
   }
@@ -51,7 +52,7 @@ extension World {
     try check(.replica(partner))
     guard supports(.certificates) else {
       throw CommandError(
-        refusalForGuests, help: "one equivocating leader is enough: `equivocate \(partner) votes`")
+        pbftOnlyMessage, help: "one equivocating leader is enough: `equivocate \(partner) votes`")
     }
     guard partner != replica else {
       throw CommandError(

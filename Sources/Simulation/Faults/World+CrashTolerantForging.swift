@@ -3,7 +3,9 @@ internal import PBFT
 
 /// Forging VR and Multi-Paxos messages.
 extension World {
-  static func unknown(_ kind: Message.Kind, in protocol: ReplicationProtocol) -> CommandError {
+  static func unknownMessageError(_ kind: Message.Kind, in protocol: ReplicationProtocol)
+    -> CommandError
+  {
     CommandError(
       "\(`protocol`.name) has no \(kind.rawValue) message",
       help: "its messages are "
@@ -11,22 +13,22 @@ extension World {
   }
 
   func crashTolerantMessage(_ forgery: Forgery) throws(CommandError) -> Message {
-    let name = forgery.claim ?? forgery.from
+    let claimedSender = forgery.claim ?? forgery.from
     let key = configuration.signer(of: .replica(forgery.from))
     switch forgery.content {
     case .request(let request): return .request(try find(request))
     case .reply(let view, let request, let result):
       return .reply(
         Reply(
-          view: view, timestamp: request.timestamp, client: request.client, replica: name,
+          view: view, timestamp: request.timestamp, client: request.client, replica: claimedSender,
           result: result, by: key))
-    case .told(let kind, let told):
+    case .told(let kind, let fields):
       guard Message.Kind.all(in: settings.protocol).contains(kind) else {
-        throw Self.unknown(kind, in: settings.protocol)
+        throw Self.unknownMessageError(kind, in: settings.protocol)
       }
       return .benign(
         CrashTolerantMessage(
-          try content(kind, told, forgery.from), in: told.view, from: name, by: key))
+          try content(kind, fields, forgery.from), in: fields.view, from: claimedSender, by: key))
     default:
       throw CommandError(
         "this message is written in PBFT's format",
@@ -35,14 +37,14 @@ extension World {
   }
 
   private func content(
-    _ kind: Message.Kind, _ told: Forgery.CrashTolerantFields, _ forger: ReplicaID
+    _ kind: Message.Kind, _ fields: Forgery.CrashTolerantFields, _ forger: ReplicaID
   ) throws(CommandError) -> CrashTolerantMessage.Content {
     let executed = lastExecuted(of: forger)
-    let n = told.sequence ?? executed.next
+    let n = fields.sequence ?? executed.next
     switch kind {
     case .prepare where kind.role(in: settings.protocol) == .elect: return .ask(from: n)
-    case .prepare: return .prepare(try onlyBatch(told, kind), n, committed: executed)
-    case .accept: return .accept(try onlyBatch(told, kind), n, committed: executed)
+    case .prepare: return .prepare(try onlyBatch(fields, kind), n, committed: executed)
+    case .accept: return .accept(try onlyBatch(fields, kind), n, committed: executed)
     case .prepareOk: return .prepareOk(n)
     case .accepted: return .accepted(n)
     case .commit: return .commit(n)
@@ -52,21 +54,22 @@ extension World {
     case .catchUp: return .catchUp(from: n)
     case .doViewChange:
       return .doViewChange(
-        try log(told), lastNormal: told.origin ?? viewstamped(forger)?.lastNormal ?? View(0))
-    case .startView: return .startView(try log(told))
-    case .newState: return .newState(try log(told))
+        try log(fields), lastNormal: fields.origin ?? viewstamped(forger)?.lastNormalView ?? View(0)
+      )
+    case .startView: return .startView(try log(fields))
+    case .newState: return .newState(try log(fields))
     case .recovery: return .recovery(nonce: 1)
-    case .recoveryResponse: return .recoveryResponse(nonce: 1, try log(told))
-    case .promise: return .promise(try entries(told, from: n, areChosen: false))
-    case .learn: return .learn(try entries(told, from: n, areChosen: true))
-    default: throw Self.unknown(kind, in: settings.protocol)
+    case .recoveryResponse: return .recoveryResponse(nonce: 1, try log(fields))
+    case .promise: return .promise(try entries(fields, from: n, areChosen: false))
+    case .learn: return .learn(try entries(fields, from: n, areChosen: true))
+    default: throw Self.unknownMessageError(kind, in: settings.protocol)
     }
   }
 
   private func onlyBatch(
-    _ told: Forgery.CrashTolerantFields, _ kind: Message.Kind
+    _ fields: Forgery.CrashTolerantFields, _ kind: Message.Kind
   ) throws(CommandError) -> Batch {
-    guard let name = told.digests.first, told.digests.count == 1 else {
+    guard let name = fields.digests.first, fields.digests.count == 1 else {
       throw CommandError(
         "\(kind.rawValue) needs exactly one value to propose",
         help: "write, for example, \(kind.rawValue) v0 n1 alice/1")
@@ -83,21 +86,21 @@ extension World {
     return batch
   }
 
-  private func batches(_ told: Forgery.CrashTolerantFields) throws(CommandError) -> [Batch] {
+  private func batches(_ fields: Forgery.CrashTolerantFields) throws(CommandError) -> [Batch] {
     var batches: [Batch] = []
-    for name in told.digests { batches.append(try batch(name)) }
+    for name in fields.digests { batches.append(try batch(name)) }
     return batches
   }
 
-  private func log(_ told: Forgery.CrashTolerantFields) throws(CommandError) -> ViewLog {
-    ViewLog(after: .zero, try batches(told), committed: told.sequence ?? .zero)
+  private func log(_ fields: Forgery.CrashTolerantFields) throws(CommandError) -> ViewLog {
+    ViewLog(after: .zero, try batches(fields), committed: fields.sequence ?? .zero)
   }
 
   private func entries(
-    _ told: Forgery.CrashTolerantFields, from n: SequenceNumber, areChosen: Bool
+    _ fields: Forgery.CrashTolerantFields, from n: SequenceNumber, areChosen: Bool
   ) throws(CommandError) -> [AcceptedEntry] {
-    try batches(told).enumerated().map {
-      AcceptedEntry(n + $0.offset, told.origin ?? View(0), $0.element, isChosen: areChosen)
+    try batches(fields).enumerated().map {
+      AcceptedEntry(n + $0.offset, fields.origin ?? View(0), $0.element, isChosen: areChosen)
     }
   }
 }

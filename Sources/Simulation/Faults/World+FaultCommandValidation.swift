@@ -6,7 +6,7 @@ extension World {
     switch command {
     case .silence(let replica): try checkIsUp(replica)
     case .equivocate(let replica, let plan): try check(replica, plan)
-    case .misbehave(let replica, let misconduct): try check(replica, misconduct)
+    case .misbehave(let replica, let fault): try check(replica, fault)
     case .honest(let replica):
       try check(.replica(replica))
       guard misbehaves(replica) || twins[replica.index] != nil else {
@@ -18,10 +18,10 @@ extension World {
       try checkIsUp(forgery.from)
       try check(forgery.to)
       // The claimed sender may be a non-member, whom no replica will recognise.
-      if let claim = forgery.claim, claim.index >= Forgery.nameCount {
+      if let claim = forgery.claim, claim.index >= Forgery.claimableIDCount {
         try check(.replica(claim))
       }
-      if case .failure(let refusal) = forged(forgery) { throw refusal }
+      if case .failure(let error) = forged(forgery) { throw error }
     default: break
     }
   }
@@ -41,19 +41,19 @@ extension World {
       try check(.client(share.request.client))
       for other in share.replicas { try check(.replica(other)) }
     }
-    if let refusal = adversaryHost(replica).obstacle(to: plan) { throw refusal }
+    if let error = adversaryHost(replica).validationError(for: plan) { throw error }
   }
 
-  private func check(_ replica: ReplicaID, _ misconduct: FaultSpecification) throws(CommandError) {
+  private func check(_ replica: ReplicaID, _ fault: FaultSpecification) throws(CommandError) {
     try check(.replica(replica))
-    let kind = misconduct.kind
-    guard kind.isOf(settings.protocol) else {
+    let kind = fault.kind
+    guard kind.applies(to: settings.protocol) else {
       throw CommandError(
-        "\(kind.word) is not available in \(protocolName)",
+        "\(kind.keyword) is not available in \(protocolName)",
         help: "choose from "
-          + FaultKind.all(under: settings).map(\.word).joined(separator: ", "))
+          + FaultKind.all(under: settings).map(\.keyword).joined(separator: ", "))
     }
-    switch (kind.form, misconduct.parameter) {
+    switch (kind.parameterForm, fault.parameter) {
     case (.message, .message), (.time, .time), (.count, .count), (.view, .view), (.none, nil),
       (.words, nil):
       break
@@ -62,43 +62,43 @@ extension World {
     case (.words(let words), .word(let word)) where words.contains(word): break
     case (.none, _):
       throw CommandError(
-        "\(kind.word) takes no parameter", help: "write `misbehave \(replica) \(kind.word)`")
+        "\(kind.keyword) takes no parameter", help: "write `misbehave \(replica) \(kind.keyword)`")
     default:
-      throw CommandError("\(kind.word) needs a parameter", help: "give \(kind.parameterHelp)")
+      throw CommandError("\(kind.keyword) needs a parameter", help: "give \(kind.parameterHelp)")
     }
-    for recipient in misconduct.target.recipients ?? [] {
+    for recipient in fault.target.recipients ?? [] {
       try check(recipient)
       guard recipient != .replica(replica) else {
         throw CommandError(
           "\(replica) does not send messages to itself", help: "name other recipients")
       }
     }
-    if misconduct.target.recipients?.isEmpty ?? false {
+    if fault.target.recipients?.isEmpty ?? false {
       throw CommandError(
         "`to` needs at least one recipient", help: "omit `to` to affect all recipients")
     }
-    if let refusal = misconduct.obstacle(for: replica, in: self) { throw refusal }
+    if let error = fault.validationError(for: replica, in: self) { throw error }
   }
 }
 
 extension Equivocation {
   /// Returns an error if a PBFT replica cannot make the planned proposals, because it is a backup
   /// or has already executed one of the requests.
-  func obstacle(for own: Replica) -> CommandError? {
+  func validationError(for replica: Replica) -> CommandError? {
     for share in shares {
-      guard own.isPrimary else {
+      guard replica.isPrimary else {
         return CommandError(
-          "\(own.id) is a backup in view \(own.view.name) and cannot propose \(share.request)",
-          help: "use the primary, \(own.primary), or run `equivocate \(own.id)` alone for "
+          "\(replica.id) is a backup in view \(replica.view.name) and cannot propose \(share.request)",
+          help: "use the primary, \(replica.primary), or run `equivocate \(replica.id)` alone for "
             + "conflicting votes")
       }
-      if let last = own.state.replies[share.request.client],
-        last.timestamp >= share.request.timestamp
+      if let lastReply = replica.state.replies[share.request.client],
+        lastReply.timestamp >= share.request.timestamp
       {
         return CommandError(
           "\(share.request) has already been executed and will not be proposed again",
           help: "the client's next request would be "
-            + "\(share.request.client)/\(last.timestamp.number + 1)")
+            + "\(share.request.client)/\(lastReply.timestamp.number + 1)")
       }
     }
     return nil

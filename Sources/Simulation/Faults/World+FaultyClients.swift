@@ -10,29 +10,31 @@ extension World {
   ) {
     let (request, read): (Request, ReadRequest?)
     switch message {
-    case .request(let ordered): (request, read) = (ordered, nil)
-    case .read(let fast): (request, read) = (fast.request, fast)
+    case .request(let ordinaryRequest): (request, read) = (ordinaryRequest, nil)
+    case .read(let readRequest): (request, read) = (readRequest.request, readRequest)
     default: return
     }
     guard case .replica(let replica) = to else { return }
     let client: Client = clients[id.index]
     // A READ, and a request for full replies, go to all replicas before any timeout (§5.1).
-    let original: ClientFault.Original = ClientFault.Original(
+    let original: ClientFault.OriginalRequest = ClientFault.OriginalRequest(
       request: request, to: replica,
-      isToAll: client.retries > 0 || (isBroadcast && settings.hasOptimisations),
+      isBroadcast: client.retries > 0 || (isBroadcast && settings.hasOptimisations),
       primary: latestPrimary)
-    let leaving: [ClientFault.OutgoingRequest] = fault.outgoing(original, from: client)
-    if leaving.isEmpty {
+    let requestsToSend: [ClientFault.OutgoingRequest] = fault.outgoing(original, from: client)
+    if requestsToSend.isEmpty {
       lastMessageID += 1
-      let number = lastMessageID
-      emit(.drop(id: number, message, from: .client(id), to: to, .withheld), &traceEvents)
+      let messageID = lastMessageID
+      emit(.drop(id: messageID, message, from: .client(id), to: to, .withheld), &traceEvents)
     }
-    for one in leaving {
+    for outgoing in requestsToSend {
       let substitute: Message =
-        read == nil && !one.isRead
-        ? .request(one.request)
-        : .read(ReadRequest(one.request, wantsFullReplies: read?.wantsFullReplies ?? false))
-      transmit(substitute, from: .client(id), to: .replica(one.to), after: one.late, &traceEvents)
+        read == nil && !outgoing.isRead
+        ? .request(outgoing.request)
+        : .read(ReadRequest(outgoing.request, wantsFullReplies: read?.wantsFullReplies ?? false))
+      transmit(
+        substitute, from: .client(id), to: .replica(outgoing.to), after: outgoing.delay,
+        &traceEvents)
     }
   }
 

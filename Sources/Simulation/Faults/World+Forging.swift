@@ -15,59 +15,62 @@ extension World {
   private func message(of forgery: Forgery) throws(CommandError) -> Message {
     if usesOtherProtocol { return try crashTolerantMessage(forgery) }
     let forger = replicas[forgery.from.index]
-    let name = forgery.claim ?? forger.id
+    let claimedSender = forgery.claim ?? forger.id
     let key = forger.signer
     switch forgery.content {
     case .request(let request): return .request(try find(request))
     case .prePrepare(let view, let n, let digest):
       let (digest, batch) = try resolve(digest)
       return .prePrepare(
-        PrePrepare(view: view, sequence: n, digest: digest, replica: name, by: key), batch)
+        PrePrepare(view: view, sequence: n, digest: digest, replica: claimedSender, by: key), batch)
     case .prepare(let view, let n, let digest):
       return .prepare(
         Prepare(
-          view: view, sequence: n, digest: try resolve(digest).digest, replica: name, by: key))
+          view: view, sequence: n, digest: try resolve(digest).digest, replica: claimedSender,
+          by: key))
     case .commit(let view, let n, let digest):
       return .commit(
         Commit(
-          view: view, sequence: n, digest: try resolve(digest).digest, replica: name, by: key))
+          view: view, sequence: n, digest: try resolve(digest).digest, replica: claimedSender,
+          by: key))
     case .checkpoint(let n, let digest):
       return .checkpoint(
         Checkpoint(
-          sequence: n, digest: try resolve(digest).digest, replica: name,
+          sequence: n, digest: try resolve(digest).digest, replica: claimedSender,
           in: forger.members(at: n).epoch,
-          by: forger.state.epochs.contains { $0.since == n } ? key.signing : key))
+          by: forger.state.epochs.contains { $0.since == n } ? key.usingSignatures : key))
     case .reply(let view, let request, let result):
       let version: SequenceNumber? = readVersion(of: request, for: result)
       return .reply(
         Reply(
           version == nil ? .committed : .read, view: view, timestamp: request.timestamp,
-          client: request.client, replica: name, result: result, version: version ?? .zero, by: key)
+          client: request.client, replica: claimedSender, result: result, version: version ?? .zero,
+          by: key)
       )
     case .viewChange(let view, let checkpoint, let prepared) where settings.usesMACs:
       let claims: Claims = try claims(checkpoint, prepared, of: forger)
-      return .viewChange(ViewChange(view: view, claims: claims, replica: name, by: key))
+      return .viewChange(ViewChange(view: view, claims: claims, replica: claimedSender, by: key))
     case .viewChange(let view, let checkpoint, let claims):
       let stable = try checkpoint.map { claim throws(CommandError) in try proof(claim, by: forger) }
       return .viewChange(
-        try viewChange(view, stable ?? forger.stable, claims, of: forger, in: name))
+        try viewChange(view, stable ?? forger.stable, claims, of: forger, in: claimedSender))
     case .newView(let view, let members, let emptyO):
-      return .newView(try newView(view, members, emptyO, of: forger, in: name))
+      return .newView(try newView(view, members, emptyO, of: forger, in: claimedSender))
     case .status(let view):
       return .status(
         Status(
           view: view, isActive: true, lowWatermark: forger.low, lastExecuted: forger.lastExecuted,
-          lacks: [], periods: 0, replica: name, by: key))
+          lacks: [], periods: 0, replica: claimedSender, by: key))
     case .fetch(let n, let digest):
-      return .fetch(Fetch(.batch(n, try resolve(digest).digest), replica: name, by: key))
+      return .fetch(Fetch(.batch(n, try resolve(digest).digest), replica: claimedSender, by: key))
     case .data(let n, let digest):
       return .data(
         DataMessage(
-          .batch(n, try resolve(digest).digest), .batch(.null), replica: name, by: key))
+          .batch(n, try resolve(digest).digest), .batch(.null), replica: claimedSender, by: key))
     case .dataState(let n):
       // Use the digest that the recipient requested, or it would ignore the message.
       guard case .replica(let recipient) = forgery.to,
-        let wanted = replicas[recipient.index].transfer, wanted.sequence == n
+        let transfer = replicas[recipient.index].transfer, transfer.sequence == n
       else {
         throw CommandError(
           "\(forgery.to) is not fetching the state at \(n.label)",
@@ -75,12 +78,13 @@ extension World {
       }
       var bogus = Snapshot()
       _ = bogus.store.execute(.put(key: "bogus", value: "state"))
-      return .data(DataMessage(.state(n, wanted.digest), .state(bogus), replica: name, by: key))
+      return .data(
+        DataMessage(.state(n, transfer.digest), .state(bogus), replica: claimedSender, by: key))
     case .epoch(let epoch, let members, let signers):
       return .epoch(
         Epoch(
           epoch, proofs: [try proof(of: epoch, members, signers, by: forger)],
-          sender: .replica(name), by: key))
+          sender: .replica(claimedSender), by: key))
     case .decided(let n, let digest):
       guard settings.forwardsDecisions else {
         throw CommandError(
@@ -89,13 +93,14 @@ extension World {
       }
       return .decided(
         Decided(
-          sequence: n, batch: try decidedBatch(digest), replica: name, in: forger.view.epoch,
+          sequence: n, batch: try decidedBatch(digest), replica: claimedSender,
+          in: forger.view.epoch,
           by: key))
     case .told(let kind, _) where Message.Kind.all(under: settings).contains(kind):
       throw CommandError(
         "\(kind.rawValue) cannot be forged", help: "use `alter` or `duplicate` on one that was sent"
       )
-    case .told(let kind, _): throw Self.unknown(kind, in: settings.protocol)
+    case .told(let kind, _): throw Self.unknownMessageError(kind, in: settings.protocol)
     }
   }
 
@@ -108,10 +113,10 @@ extension World {
     guard name.client.index < clients.count, clients[name.client.index].isReading,
       clients[name.client.index].outstanding?.timestamp == name.timestamp
     else { return nil }
-    let underway: [Reply] = inFlight.compactMap {
+    let inFlightReplies: [Reply] = inFlight.compactMap {
       if case .reply(let reply) = $0.message, reply.client == name.client { reply } else { nil }
     }
-    return (clients[name.client.index].replies + underway).first {
+    return (clients[name.client.index].replies + inFlightReplies).first {
       $0.timestamp == name.timestamp
         && $0.result == ($0.isDigest ? Reply.digest(of: result) : result)
     }?.version ?? .zero
@@ -165,15 +170,15 @@ extension World {
         "the epoch number or member list of epoch \(epoch) is invalid",
         help: "use epoch 1 or higher and list at least one member, without duplicates")
     }
-    let next = Membership(epoch: epoch, since: forger.stable.sequence, leading: members)
+    let membership = Membership(epoch: epoch, since: forger.stable.sequence, leading: members)
     let service = forger.ownCheckpoints.first?.snapshot.serviceDigest ?? Snapshot().serviceDigest
-    let digest = Snapshot.digest(of: service, [next])
+    let digest = Snapshot.digest(of: service, [membership])
     return EpochProof(
-      members: next, service: service,
+      members: membership, service: service,
       checkpoints: signers.map { signer in
         Checkpoint(
-          sequence: next.since, digest: digest, replica: signer, in: epoch - 1,
-          by: (isFaulty(signer) ? replicas[signer.index].signer : forger.signer).signing)
+          sequence: membership.since, digest: digest, replica: signer, in: epoch - 1,
+          by: (isFaulty(signer) ? replicas[signer.index].signer : forger.signer).usingSignatures)
       })
   }
 
@@ -192,7 +197,7 @@ extension World {
   /// all signed with the forger's key.
   private func viewChange(
     _ view: View, _ stable: StableProof, _ claims: [Forgery.ClaimedProof], of forger: Replica,
-    in name: ReplicaID
+    in claimedSender: ReplicaID
   ) throws(CommandError) -> ViewChange {
     var proofs: [PreparedProof] = []
     for claim in claims {
@@ -216,26 +221,30 @@ extension World {
           }))
     }
     return ViewChange(
-      view: view, stable: stable, prepared: proofs, replica: name, by: forger.signer)
+      view: view, stable: stable, prepared: proofs, replica: claimedSender, by: forger.signer)
   }
 
   /// Forges a NEW-VIEW whose V holds the VIEW-CHANGEs of the listed replicas.
   ///
   /// The forger creates its own VIEW-CHANGE if needed, and must have received the others.
   private func newView(
-    _ view: View, _ members: [ReplicaID], _ emptyO: Bool, of forger: Replica, in name: ReplicaID
+    _ view: View, _ members: [ReplicaID], _ emptyO: Bool, of forger: Replica,
+    in claimedSender: ReplicaID
   ) throws(CommandError) -> NewView {
-    var chosen: [ViewChange] = []
+    var viewChanges: [ViewChange] = []
     for member in members {
       // Once the forger has built a NEW-VIEW, its received VIEW-CHANGEs are stored in that message.
-      let known = forger.viewChanges + (forger.newView?.viewChanges ?? [])
-      if let held = known.first(where: { $0.replica == member && $0.view == view }) {
-        chosen.append(held)
+      let receivedViewChanges = forger.viewChanges + (forger.newView?.viewChanges ?? [])
+      if let viewChange = receivedViewChanges.first(where: {
+        $0.replica == member && $0.view == view
+      }) {
+        viewChanges.append(viewChange)
       } else if member == forger.id, settings.usesMACs {
         let claims: Claims = forger.claims.with(prepared: [])
-        chosen.append(ViewChange(view: view, claims: claims, replica: member, by: forger.signer))
+        viewChanges.append(
+          ViewChange(view: view, claims: claims, replica: member, by: forger.signer))
       } else if member == forger.id {
-        chosen.append(
+        viewChanges.append(
           ViewChange(
             view: view, stable: forger.stable, prepared: [], replica: member, by: forger.signer))
       } else {
@@ -244,13 +253,14 @@ extension World {
           help: "use `run` until that message arrives")
       }
     }
-    let rows = emptyO ? [] : forger.rows(from: chosen) ?? []
+    let rows = emptyO ? [] : forger.reproposals(from: viewChanges) ?? []
     return NewView(
-      view: view, viewChanges: chosen,
+      view: view, viewChanges: viewChanges,
       prePrepares: rows.map {
         PrePrepare(
-          view: view, sequence: $0.sequence, digest: $0.digest, replica: name, by: forger.signer)
-      }, replica: name, by: forger.signer)
+          view: view, sequence: $0.sequence, digest: $0.digest, replica: claimedSender,
+          by: forger.signer)
+      }, replica: claimedSender, by: forger.signer)
   }
 
   /// The digest that the user names, and its requests where they are known.
@@ -259,13 +269,13 @@ extension World {
     case .null: return (Batch.null.digest, .null)
     case .bogus: return (Digest.bogus, nil)
     case .letter(let index):
-      guard index >= 0, index < letters.count else {
+      guard index >= 0, index < requestLabels.count else {
         throw CommandError(
           "no request has this letter yet",
           help:
             "a request gets its letter when it is first proposed, so use a name such as `alice/1`")
       }
-      let digest = letters[index]
+      let digest = requestLabels[index]
       return (digest, allReplicas.batch(with: digest))
     case .requests(let names):
       var requests: [Request] = []

@@ -10,15 +10,15 @@ extension World {
 
   /// Whether a participant exchanges messages with a replica or, if `isTwin` is true, with the
   /// replica's twin.
-  public func talks(_ other: Principal, to replica: ReplicaID, isTwin: Bool) -> Bool {
-    twins[replica.index]?.talks(other, toSecond: isTwin) ?? true
+  public func isConnected(_ other: Principal, to replica: ReplicaID, isTwin: Bool) -> Bool {
+    twins[replica.index]?.connects(other, toSecondCopy: isTwin) ?? true
   }
 
   /// Returns the replica's twin if `other` is connected only to the twin, and otherwise the
   /// original replica.
-  public func copy(of replica: ReplicaID, heardBy other: Principal) -> Replica {
+  public func copy(of replica: ReplicaID, connectedTo other: Principal) -> Replica {
     let first = replicas[replica.index]
-    return talks(other, to: replica, isTwin: false) ? first : twin(of: replica) ?? first
+    return isConnected(other, to: replica, isTwin: false) ? first : twin(of: replica) ?? first
   }
 
   func checkTwin(_ replica: ReplicaID, _ groups: [[Principal]]) throws(CommandError) {
@@ -67,22 +67,23 @@ extension World {
     invariantChecker.service.markFaulty(replica, at: now)
     twins[replica.index] = allReplicas.twin(of: replica, groups: groups)
     hasTwins = true
-    for alarm in pendingTimers where alarm.owner == .replica(replica) && !alarm.isTwin {
-      var copy = alarm
+    for pendingTimer in pendingTimers
+    where pendingTimer.owner == .replica(replica) && !pendingTimer.isTwin {
+      var copy = pendingTimer
       copy.isTwin = true
-      eventQueue.set(twinTimer(replica, alarm.name), copy, due: alarm.due)
+      eventQueue.set(twinTimerSlot(replica, pendingTimer.name), copy, due: pendingTimer.due)
     }
   }
 
   /// Stops the replica's twin, and drops the in-flight messages addressed to the twin.
   mutating func endTwin(_ replica: ReplicaID, _ traceEvents: inout [TraceEvent]) {
     guard twins[replica.index] != nil else { return }
-    for name in TimerName.allCases { eventQueue.cancel(twinTimer(replica, name)) }
-    for (place, pending) in eventQueue.all {
+    for name in TimerName.allCases { eventQueue.cancel(twinTimerSlot(replica, name)) }
+    for (slot, pending) in eventQueue.all {
       guard case .delivery(let envelope) = pending, envelope.toTwin,
         envelope.to == .replica(replica)
       else { continue }
-      eventQueue.removeMessage(at: place)
+      eventQueue.removeMessage(at: slot)
       emit(envelope.dropEvent(.stopped), &traceEvents)
     }
     twins[replica.index] = nil
@@ -94,41 +95,41 @@ extension World {
   ///
   /// These slots follow the timer of the periodic load.
   @inline(__always)
-  func twinTimer(_ replica: ReplicaID, _ name: TimerName) -> Int {
-    loadTimer + 1 + replica.index * TimerName.count + Int(name.rawValue)
+  func twinTimerSlot(_ replica: ReplicaID, _ name: TimerName) -> Int {
+    loadTimerSlot + 1 + replica.index * TimerName.count + Int(name.rawValue)
   }
 
   /// Returns the replica's twin while the twin's effects are being applied, and otherwise the
   /// original.
-  func acting(_ replica: ReplicaID) -> Replica {
+  func activeCopy(of replica: ReplicaID) -> Replica {
     actsAsTwin ? twins[replica.index]?.replica ?? replicas[replica.index] : replicas[replica.index]
   }
 
   /// Whether the copy of the sender that is currently acting (original or twin) is connected to the
   /// recipient.
-  func isHeard(_ from: Principal, by to: Principal) -> Bool {
+  func activeCopyCanSend(from: Principal, to: Principal) -> Bool {
     guard case .replica(let replica) = from, let twin = twins[replica.index] else { return true }
-    return twin.talks(to, toSecond: actsAsTwin)
+    return twin.connects(to, toSecondCopy: actsAsTwin)
   }
 
   /// Returns one flag for each copy of the recipient that the sender reaches: false for the
   /// original and true for the twin.
-  func copies(of to: Principal, hearing from: Principal) -> [Bool] {
+  func copies(of to: Principal, reachableFrom from: Principal) -> [Bool] {
     guard case .replica(let replica) = to, let twin = twins[replica.index] else { return [false] }
-    return [false, true].filter { twin.talks(from, toSecond: $0) }
+    return [false, true].filter { twin.connects(from, toSecondCopy: $0) }
   }
 
   /// Delivers a message to the replica's twin, and applies the effects.
   mutating func deliverToTwin(
     _ envelope: Envelope, _ replica: ReplicaID, _ traceEvents: inout [TraceEvent]
   ) {
-    moveClockOfTwin(replica)
+    updateTwinClock(replica)
     guard
-      let finding = twins[replica.index]?.receive(
+      let result = twins[replica.index]?.receive(
         envelope.message, over: envelope.from, into: &pendingEffects)
     else { preconditionFailure("a copy for a twin of \(replica) outlived it") }
     actsAsTwin = true
-    emit(envelope.receiveEvent(finding), &traceEvents)
+    emit(envelope.receiveEvent(result), &traceEvents)
     if records.contains(.traceEvents) { recentDeliveries.keep(envelope) }
     applyEffects(of: envelope.to, &traceEvents)
     actsAsTwin = false
@@ -136,35 +137,35 @@ extension World {
 
   /// Fires a timer of the replica's twin.
   mutating func fireTwin(
-    _ replica: ReplicaID, _ alarm: PendingTimer, _ traceEvents: inout [TraceEvent]
+    _ replica: ReplicaID, _ pendingTimer: PendingTimer, _ traceEvents: inout [TraceEvent]
   ) {
     actsAsTwin = true
-    emit(.timerFired(alarm.owner, alarm.name), &traceEvents)
-    stepTwin(.timer(alarm.name, token: alarm.token), at: replica, &traceEvents)
+    emit(.timerFired(pendingTimer.owner, pendingTimer.name), &traceEvents)
+    stepTwin(.timer(pendingTimer.name, token: pendingTimer.token), at: replica, &traceEvents)
   }
 
   /// Applies new settings to the replica's twin, if it has one.
   mutating func updateTwin(
-    of replica: ReplicaID, to own: Settings, _ traceEvents: inout [TraceEvent]
+    of replica: ReplicaID, to newSettings: Settings, _ traceEvents: inout [TraceEvent]
   ) {
-    guard hasTwin(replica), !settings.restores(.secondCopyIgnoringChanges) else { return }
+    guard hasTwin(replica), !settings.usesLegacy(.secondCopyIgnoringChanges) else { return }
     actsAsTwin = true
-    moveClockOfTwin(replica)
-    twins[replica.index]?.use(own, into: &pendingEffects)
+    updateTwinClock(replica)
+    twins[replica.index]?.use(newSettings, into: &pendingEffects)
     applyEffects(of: .replica(replica), &traceEvents)
     actsAsTwin = false
   }
 
-  private mutating func moveClockOfTwin(_ replica: ReplicaID) {
-    if !skews.isEmpty, !usesOtherProtocol, !settings.restores(.secondCopyIgnoringChanges) {
-      moveClock(of: replica)
+  private mutating func updateTwinClock(_ replica: ReplicaID) {
+    if !skews.isEmpty, !usesOtherProtocol, !settings.usesLegacy(.secondCopyIgnoringChanges) {
+      updateClock(of: replica)
     }
   }
 
   /// Passes an event other than a message to the replica's twin, and applies the effects.
   mutating func stepTwin(_ event: Event, at replica: ReplicaID, _ traceEvents: inout [TraceEvent]) {
     actsAsTwin = true
-    moveClockOfTwin(replica)
+    updateTwinClock(replica)
     twins[replica.index]?.step(event, into: &pendingEffects)
     applyEffects(of: .replica(replica), &traceEvents)
     actsAsTwin = false

@@ -5,11 +5,11 @@ internal import PBFT
 /// Almost every action in a long history is `.step`, so only the other actions are stored.
 struct ActionList: Sendable {
   /// The actions other than `.step`, sorted by index.
-  private var others: [(index: Int, action: History.Action)] = []
+  private var nonStepActions: [(index: Int, action: History.Action)] = []
   private(set) var count = 0
 
   mutating func append(_ action: History.Action) {
-    if action != .step { others.append((count, action)) }
+    if action != .step { nonStepActions.append((count, action)) }
     count += 1
   }
 }
@@ -20,7 +20,8 @@ extension ActionList: RandomAccessCollection {
 
   subscript(index: Int) -> History.Action {
     precondition(indices.contains(index), "no action has this number")
-    let found: Int = others.partitionPoint { $0.index >= index }
-    return found < others.count && others[found].index == index ? others[found].action : .step
+    let position: Int = nonStepActions.partitionPoint { $0.index >= index }
+    return position < nonStepActions.count && nonStepActions[position].index == index
+      ? nonStepActions[position].action : .step
   }
 }

@@ -8,20 +8,20 @@ struct BackwardSearch: Sendable {
   private let conditions: [Condition]
   private let earliest: Int
   /// The last step of the snapshot interval that is being searched.
-  private(set) var last: Int
+  private(set) var intervalEnd: Int
   /// The simulation and the monitor from which a paused search resumes.
-  private var place: (world: World, watch: ConditionMonitor)?
+  private var resumePoint: (world: World, monitor: ConditionMonitor)?
   /// The matching step and condition, valid once the search has finished.
-  private(set) var found: (step: Int, condition: Condition)?
+  private(set) var match: (step: Int, condition: Condition)?
 
   init(_ conditions: [Condition], before limit: Int, from earliest: Int = 0) {
     self.conditions = limit > 0 ? conditions : []
     self.earliest = earliest
-    last = limit - 1
+    intervalEnd = limit - 1
   }
 
   /// The minimum number of steps that one call searches; replaying them takes half a millisecond.
-  private static let least = 256
+  private static let minimumStepsPerCall = 256
 
   /// Searches about `steps` more steps, deducts them from `steps`, and returns whether the search
   /// has finished.
@@ -30,31 +30,32 @@ struct BackwardSearch: Sendable {
   mutating func proceed(in history: History, for steps: inout Int) -> Bool {
     while !conditions.isEmpty {
       guard steps > 0 else { return false }
-      let first = max(0, (last - 1) / History.stride * History.stride)
-      var (world, watch) = place ?? begin(at: first, of: history)
-      place = nil
-      let count = min(last - world.step, max(steps, Self.least))
+      let intervalStart = max(
+        0, (intervalEnd - 1) / History.snapshotInterval * History.snapshotInterval)
+      var (world, monitor) = resumePoint ?? begin(at: intervalStart, of: history)
+      resumePoint = nil
+      let count = min(intervalEnd - world.step, max(steps, Self.minimumStepsPerCall))
       steps -= max(count, 1)
       history.walk(&world, to: world.step + count) { world, _ in
-        if let condition = watch.becomesTrue(in: world) { found = (world.step, condition) }
+        if let condition = monitor.newlyTrueCondition(in: world) { match = (world.step, condition) }
       }
-      guard world.step == last else {
-        place = (world, watch)
+      guard world.step == intervalEnd else {
+        resumePoint = (world, monitor)
         return false
       }
-      if let found {
-        if found.step < earliest { self.found = nil }
+      if let match {
+        if match.step < earliest { self.match = nil }
         return true
       }
-      if first <= earliest { return true }
-      last = first
+      if intervalStart <= earliest { return true }
+      intervalEnd = intervalStart
     }
     return true
   }
 
   private mutating func begin(at first: Int, of history: History) -> (World, ConditionMonitor) {
     let start = history.walk(from: first, to: first) { _, _ in }
-    if first == 0, let condition = conditions.first(where: start.holds) { found = (0, condition) }
+    if first == 0, let condition = conditions.first(where: start.holds) { match = (0, condition) }
     return (start, ConditionMonitor(conditions, start))
   }
 }

@@ -3,19 +3,21 @@ internal import PBFT
 /// The rules for branch names.
 extension Branch {
   /// The maximum number of characters in a branch name.
-  public static let longestName = 24
+  public static let maxNameLength = 24
 
   /// The keywords that would be ambiguous as branch names, as in `goto end` and `break off`.
-  private static let taken = ["start", "end", "of", "off"]
+  private static let reservedNames = ["start", "end", "of", "off"]
 
   /// Whether the text is a valid branch name: letters of any script, digits, `-` and `_`, but not
   /// digits alone.
-  public static func isName(_ text: String) -> Bool {
+  public static func isValidName(_ text: String) -> Bool {
     let scalars = text.unicodeScalars
-    return (1...longestName).contains(scalars.count)
-      && scalars.allSatisfy { isLetter($0) || isMark($0) || isDigit($0) || $0 == "-" || $0 == "_" }
-      && !scalars.allSatisfy(isDigit) && !isMark(scalars[scalars.startIndex])
-      && !taken.contains(text.lowercased())
+    return (1...maxNameLength).contains(scalars.count)
+      && scalars.allSatisfy {
+        isLetter($0) || isCombiningMark($0) || isDigit($0) || $0 == "-" || $0 == "_"
+      }
+      && !scalars.allSatisfy(isDigit) && !isCombiningMark(scalars[scalars.startIndex])
+      && !reservedNames.contains(text.lowercased())
   }
 
   private static func isDigit(_ scalar: Unicode.Scalar) -> Bool {
@@ -30,7 +32,7 @@ extension Branch {
   }
 
   /// Whether the scalar is a combining mark, which many scripts use for vowels.
-  private static func isMark(_ scalar: Unicode.Scalar) -> Bool {
+  private static func isCombiningMark(_ scalar: Unicode.Scalar) -> Bool {
     switch scalar.properties.generalCategory {
     case .nonspacingMark, .spacingMark: true
     default: false
@@ -40,7 +42,7 @@ extension Branch {
 
 /// The default name of a branch comes from the action that started it.
 extension History.Action {
-  var word: String {
+  var branchName: String {
     switch self {
     case .step: "step"
     case .wait: "wait"
@@ -56,12 +58,12 @@ extension Command {
     switch self {
     case .step: "step"
     case .run, .runUntil: "run"
-    case .deliver(let message): "deliver\(message.word)"
-    case .drop(let message): "drop\(message.word)"
-    case .duplicate(let message): "duplicate\(message.word)"
-    case .hold(let message): "hold\(message.word)"
-    case .release(let message): "release\(message.word)"
-    case .alter(let message, _): "alter\(message.word)"
+    case .deliver(let message): "deliver\(message.branchNameSuffix)"
+    case .drop(let message): "drop\(message.branchNameSuffix)"
+    case .duplicate(let message): "duplicate\(message.branchNameSuffix)"
+    case .hold(let message): "hold\(message.branchNameSuffix)"
+    case .release(let message): "release\(message.branchNameSuffix)"
+    case .alter(let message, _): "alter\(message.branchNameSuffix)"
     case .each(let action, _): "\(action.rawValue)-each"
     case .ifAny(let command), .among(_, let command): command.branchName
     case .request(let client, _): "request-\(client)"
@@ -71,20 +73,20 @@ extension Command {
     case .restartEmpty(let replica): "amnesia-\(replica)"
     case .corruptState(let replica): "corrupt-\(replica)"
     case .fire(let owner, _): "fire-\(owner)"
-    case .spreadTimers(let distance): distance > .seconds(0) ? "spread" : "tie"
-    case .delay(let link, _): "delay\(link.word)"
-    case .jitter(let link, _): "jitter\(link.word)"
-    case .duplicateLink(let link, _): "duplicate\(link.word)"
+    case .spreadTimers(let gap): gap > .seconds(0) ? "spread" : "tie"
+    case .delay(let link, _): "delay\(link.branchNameSuffix)"
+    case .jitter(let link, _): "jitter\(link.branchNameSuffix)"
+    case .duplicateLink(let link, _): "duplicate\(link.branchNameSuffix)"
     case .timeout(let replica, _): "timeout-\(replica)"
-    case .holdLink(let link): "hold\(link.word)"
-    case .cut(let link): "cut\(link.word)"
-    case .lose(let link, _): "lose\(link.word)"
-    case .heal(let link): "heal\(link?.word ?? "")"
+    case .holdLink(let link): "hold\(link.branchNameSuffix)"
+    case .cut(let link): "cut\(link.branchNameSuffix)"
+    case .lose(let link, _): "lose\(link.branchNameSuffix)"
+    case .heal(let link): "heal\(link?.branchNameSuffix ?? "")"
     case .partition: "partition"
     case .rule(let rule, let isOn): "\(rule.name)-\(isOn ? "on" : "off")"
     case .silence(let replica): "silence-\(replica)"
     case .equivocate(let replica, _): "equivocate-\(replica)"
-    case .misbehave(let replica, let misconduct): "\(misconduct.kind.word)-\(replica)"
+    case .misbehave(let replica, let fault): "\(fault.kind.keyword)-\(replica)"
     case .honest(let replica): "honest-\(replica)"
     case .twin(let replica, _): "twin-\(replica)"
     case .misbehaveClient(let client, _): "misbehave-\(client)"
@@ -95,11 +97,13 @@ extension Command {
 }
 
 extension MessageReference {
-  fileprivate var word: String { if case .number(let number) = self { "-\(number)" } else { "" } }
+  fileprivate var branchNameSuffix: String {
+    if case .number(let number) = self { "-\(number)" } else { "" }
+  }
 }
 
 extension LinkPattern {
-  fileprivate var word: String {
+  fileprivate var branchNameSuffix: String {
     from.map { "-\($0)" } ?? to.map { "-\($0)" } ?? ""
   }
 }

@@ -18,13 +18,13 @@ public struct Branch: Sendable {
   public private(set) var marks: [StepMarks] = []
   /// The combined marks of each chunk of steps, so that a long timeline can be drawn without
   /// reading every step.
-  private(set) var chunks: [StepMarks] = []
-  static let chunk = 64
+  private(set) var chunkMarks: [StepMarks] = []
+  static let chunkSize = 64
   /// The number of extra steps that each branch counts towards the history limit, because even the
   /// shortest takes 600 bytes.
-  public static let weight = 4
+  public static let overheadInSteps = 4
   /// The steps at which each view was first entered by any replica, in step order.
-  private(set) var entered: [(step: Int, view: View)] = []
+  private(set) var enteredViews: [(step: Int, view: View)] = []
 
   private(set) var actions = ActionList()
   /// The ``EventHash`` after each step of the branch.
@@ -63,13 +63,13 @@ public struct Branch: Sendable {
   /// Records one step: its action, its event marks, and the view that it started, if any.
   mutating func append(_ action: History.Action, _ marks: StepMarks, entering view: View?) {
     actions.append(action)
-    if self.marks.count % Self.chunk == 0 {
-      chunks.append(marks)
+    if self.marks.count % Self.chunkSize == 0 {
+      chunkMarks.append(marks)
     } else {
-      chunks[chunks.count - 1].formUnion(marks)
+      chunkMarks[chunkMarks.count - 1].formUnion(marks)
     }
     self.marks.append(marks)
-    if let view { entered.append((end, view)) }
+    if let view { enteredViews.append((end, view)) }
     tip = nil
   }
 }
@@ -86,9 +86,9 @@ public struct BranchSummary: Hashable, Sendable {
   public let time: Instant
 
   init(_ world: World) {
-    let told = world.correct.isEmpty ? world.members.replicas : world.correct
-    view = told.compactMap { world.viewStatus(of: $0)?.view }.max()
-    executed = told.map(world.lastExecuted).max() ?? .zero
+    let replicas = world.correct.isEmpty ? world.members.replicas : world.correct
+    view = replicas.compactMap { world.viewStatus(of: $0)?.view }.max()
+    executed = replicas.map(world.lastExecuted).max() ?? .zero
     violations = world.violations.count
     time = world.now
   }
@@ -116,23 +116,26 @@ extension History {
 
   /// Returns the existing branch that continues from the current step with this action, if there is
   /// one.
-  func branch(doing action: Action) -> Int? {
+  func branch(continuingWith action: Action) -> Int? {
     // No branch forks from the last step, because an action there extends the current branch.
     guard step < end else { return nil }
-    let here = owner(of: step)
-    if step < branches[here].end, branches[here].actions[step - branches[here].fork] == action {
-      return here
+    let owningBranch = owner(of: step)
+    if step < branches[owningBranch].end,
+      branches[owningBranch].actions[step - branches[owningBranch].fork] == action
+    {
+      return owningBranch
     }
-    return branchIndex[BranchIndex.Opening(parent: here, fork: step, action: action)]
+    return branchIndex[BranchIndex.Origin(parent: owningBranch, fork: step, action: action)]
   }
 
   mutating func openBranch(after step: Int, with action: Action) {
     let parent = owner(of: step)
     branches.append(
       Branch(
-        id: openedBranches, name: branchIndex.free(action.word), parent: parent, fork: step,
+        id: createdBranchCount, name: branchIndex.uniqueName(action.branchName), parent: parent,
+        fork: step,
         firstSnapshot: firstSnapshot(after: step)))
-    openedBranches += 1
+    createdBranchCount += 1
     branch = branches.count - 1
     branchIndex.add(branches[branch], begunBy: action, at: branch)
   }
@@ -143,24 +146,25 @@ extension History {
   /// snapshot interval, and short branches store none. The wait is dropped if the previous snapshot
   /// is far back, as in a long chain of forks.
   private func firstSnapshot(after step: Int) -> Int {
-    let isNear = step - snapshot(atOrBefore: step).step < 2 * Self.stride
-    let least = isNear ? step + Self.stride / 2 : step + 1
-    return (least + Self.stride - 1) / Self.stride * Self.stride
+    let hasRecentSnapshot = step - snapshot(atOrBefore: step).step < 2 * Self.snapshotInterval
+    let earliestStep = hasRecentSnapshot ? step + Self.snapshotInterval / 2 : step + 1
+    return (earliestStep + Self.snapshotInterval - 1) / Self.snapshotInterval
+      * Self.snapshotInterval
   }
 
   /// Returns the index of the branch with this name, ignoring case.
   public func index(named name: String) -> Int? { branchIndex[name] }
 
   /// Returns the last step that two branches have in common.
-  public func lastCommonStep(_ one: Int, _ other: Int) -> Int {
-    var (one, other) = (Moment(branch: one, step: branches[one].end), other)
-    var step = min(one.step, branches[other].end)
+  public func lastCommonStep(_ left: Int, _ right: Int) -> Int {
+    var (left, right) = (Moment(branch: left, step: branches[left].end), right)
+    var step = min(left.step, branches[right].end)
     while true {
-      one = Moment(branch: owner(of: Moment(branch: one.branch, step: step)), step: step)
-      other = owner(of: Moment(branch: other, step: step))
-      if one.branch == other { return step }
+      left = Moment(branch: owner(of: Moment(branch: left.branch, step: step)), step: step)
+      right = owner(of: Moment(branch: right, step: step))
+      if left.branch == right { return step }
       // Move back to the later of the two fork points.
-      step = max(branches[one.branch].fork, branches[other].fork)
+      step = max(branches[left.branch].fork, branches[right].fork)
     }
   }
 
@@ -179,7 +183,7 @@ extension History {
   }
 
   /// Caches the summary and hash of the current branch if the history is at its last step.
-  mutating func keepTip() {
+  mutating func cacheTip() {
     if step == end, branches[branch].tip == nil { branches[branch].tip = Branch.Tip(world) }
   }
 

@@ -9,9 +9,9 @@ package struct BranchBuilder: Sendable {
   private let commands: [Command]
   private let notes: [StepNote]
   private let name: String
-  private let branchCount: Int
+  private let initialBranchCount: Int
   /// The step at which each command started.
-  private var starts: [Int] = []
+  private var commandStartSteps: [Int] = []
   private var index: Int = 0
   private var operation: ResumableOperation?
 
@@ -36,29 +36,29 @@ package struct BranchBuilder: Sendable {
     _ commands: [Command], notes: [StepNote] = [], named name: String, from step: Int,
     of history: History
   ) {
-    (self.history, branchCount) = (history, history.branches.count)
+    (self.history, initialBranchCount) = (history, history.branches.count)
     (self.commands, self.notes, self.name) = (commands, notes, name)
     self.history.seek(step)
   }
 
-  private var hasBranched: Bool { history.branches.count > branchCount }
+  private var hasBranched: Bool { history.branches.count > initialBranchCount }
 
   /// Continues for at most `steps` steps, and returns whether it is done.
   ///
   /// - Throws: `CommandError` if the history is full.
   package mutating func proceed(for steps: Int) throws(CommandError) -> Bool {
-    var left: Int = steps
+    var remainingSteps: Int = steps
     while index < commands.count {
-      guard left > 0 else { return false }
+      guard remainingSteps > 0 else { return false }
       if operation == nil { try begin(commands[index]) }
-      left -= 1
-      guard try operation?.proceed(in: &history, for: &left) == true else { return false }
+      remainingSteps -= 1
+      guard try operation?.proceed(in: &history, for: &remainingSteps) == true else { return false }
       (index, operation) = (index + 1, nil)
     }
     addNotes()
     if hasBranched {
-      let free: String = history.branchIndex.free(name)
-      try history.rename(free)
+      let uniqueName: String = history.branchIndex.uniqueName(name)
+      try history.rename(uniqueName)
     }
     return true
   }
@@ -68,7 +68,7 @@ package struct BranchBuilder: Sendable {
   private mutating func addNotes() {
     let last: Int = history.step
     let texts: [Int: String] = Dictionary(
-      notes.map { (min(starts[$0.command] + $0.offset, last), $0.text) }
+      notes.map { (min(commandStartSteps[$0.command] + $0.offset, last), $0.text) }
     ) { "\($0) \($1)" }
     for (step, text) in texts.sorted(by: <) where history.note(at: step) == nil {
       history.seek(step)
@@ -79,7 +79,7 @@ package struct BranchBuilder: Sendable {
   }
 
   private mutating func begin(_ command: Command) throws(CommandError) {
-    starts.append(history.step)
+    commandStartSteps.append(history.step)
     operation = ResumableOperation(command, ignoring: history.breakpoints, onOwnWay: true)
     switch command {
     case .step, .run, .runUntil: return

@@ -3,56 +3,56 @@
 /// The dictionaries are never iterated, so their order cannot affect a run.
 struct BranchIndex: Sendable {
   /// The fork point and first action of a branch.
-  struct Opening: Hashable, Sendable {
+  struct Origin: Hashable, Sendable {
     let parent: Int
     let fork: Int
     let action: History.Action
   }
 
-  private var openings: [Opening: Int] = [:]
+  private var branchesByOrigin: [Origin: Int] = [:]
   /// The index of each branch, keyed by its lowercased name.
-  private var names: [String: Int] = [:]
+  private var branchesByName: [String: Int] = [:]
   /// The next numeric suffix to try for each base name.
-  private var numbers: [String: Int] = [:]
+  private var nextSuffixes: [String: Int] = [:]
 
   init(_ branches: [Branch]) {
-    for (place, branch) in branches.enumerated() {
-      add(branch, begunBy: branch.actions.first, at: place)
+    for (index, branch) in branches.enumerated() {
+      add(branch, begunBy: branch.actions.first, at: index)
     }
   }
 
-  mutating func add(_ branch: Branch, begunBy action: History.Action?, at place: Int) {
-    names[branch.name.lowercased()] = place
+  mutating func add(_ branch: Branch, begunBy action: History.Action?, at index: Int) {
+    branchesByName[branch.name.lowercased()] = index
     if let parent = branch.parent, let action {
-      openings[Opening(parent: parent, fork: branch.fork, action: action)] = place
+      branchesByOrigin[Origin(parent: parent, fork: branch.fork, action: action)] = index
     }
   }
 
-  mutating func rename(_ old: String, to new: String, at place: Int) {
-    names[old.lowercased()] = nil
-    names[new.lowercased()] = place
+  mutating func rename(_ old: String, to new: String, at index: Int) {
+    branchesByName[old.lowercased()] = nil
+    branchesByName[new.lowercased()] = index
     // The rename may have freed a numeric suffix.
-    numbers = [:]
+    nextSuffixes = [:]
   }
 
   /// The index of the branch with this fork point and first action.
-  subscript(opening: Opening) -> Int? { openings[opening] }
+  subscript(origin: Origin) -> Int? { branchesByOrigin[origin] }
 
   /// The index of the branch with this name, ignoring case.
-  subscript(name: String) -> Int? { names[name.lowercased()] }
+  subscript(name: String) -> Int? { branchesByName[name.lowercased()] }
 
   /// Returns an unused branch name, truncating `name` and adding a numeric suffix as needed.
-  mutating func free(_ name: String) -> String {
-    let short = String(name.prefix(Branch.longestName))
-    guard self[short] != nil else { return short }
-    var number = numbers[name] ?? 2
+  mutating func uniqueName(_ name: String) -> String {
+    let truncated = String(name.prefix(Branch.maxNameLength))
+    guard self[truncated] != nil else { return truncated }
+    var number = nextSuffixes[name] ?? 2
     while true {
       let suffix = "-\(number)"
-      let free = String(name.prefix(Branch.longestName - suffix.count)) + suffix
+      let candidate = String(name.prefix(Branch.maxNameLength - suffix.count)) + suffix
       number += 1
-      guard self[free] != nil else {
-        numbers[name] = number
-        return free
+      guard self[candidate] != nil else {
+        nextSuffixes[name] = number
+        return candidate
       }
     }
   }

@@ -6,38 +6,38 @@ public struct Comparison: Hashable, Sendable {
   public let left: Moment
   public let right: Moment
   /// The last step that both branches have in common.
-  public let parting: Int
-  public let summaries: Side<BranchSummary>
+  public let lastCommonStep: Int
+  public let summaries: Pair<BranchSummary>
   /// The digests that are labelled A, B and so on at each of the two moments.
-  public let letters: Side<DigestList>
+  public let requestLabels: Pair<DigestList>
   /// The state of each replica at both moments, by replica index.
-  public let replicas: [Side<ReplicaFacts>]
+  public let replicas: [Pair<ReplicaFacts>]
   /// The state of each client at both moments, by client index.
-  public let clients: [Side<ClientFacts>]
+  public let clients: [Pair<ClientFacts>]
 
   /// A pair of values, one from each of the compared moments.
-  public struct Side<Facts: Hashable & Sendable>: Hashable, Sendable {
+  public struct Pair<Facts: Hashable & Sendable>: Hashable, Sendable {
     public let left: Facts
     public let right: Facts
 
     /// Whether the selected property differs between the two moments.
-    public func differs<Value: Equatable>(_ fact: (Facts) -> Value) -> Bool {
-      fact(left) != fact(right)
+    public func differs<Value: Equatable>(_ property: (Facts) -> Value) -> Bool {
+      property(left) != property(right)
     }
   }
 
   /// Compares two moments of a history.
   public init(_ history: History, _ left: Moment, _ right: Moment) {
     (self.left, self.right) = (left, right)
-    parting = history.lastCommonStep(left.branch, right.branch)
-    let (one, other) = (history.world(at: left), history.world(at: right))
-    summaries = Side(left: BranchSummary(one), right: BranchSummary(other))
-    letters = Side(left: one.letters, right: other.letters)
-    replicas = zip(one.summaries, other.summaries).map {
-      Side(left: ReplicaFacts($0, in: one), right: ReplicaFacts($1, in: other))
+    lastCommonStep = history.lastCommonStep(left.branch, right.branch)
+    let (leftWorld, rightWorld) = (history.world(at: left), history.world(at: right))
+    summaries = Pair(left: BranchSummary(leftWorld), right: BranchSummary(rightWorld))
+    requestLabels = Pair(left: leftWorld.requestLabels, right: rightWorld.requestLabels)
+    replicas = zip(leftWorld.summaries, rightWorld.summaries).map {
+      Pair(left: ReplicaFacts($0, in: leftWorld), right: ReplicaFacts($1, in: rightWorld))
     }
-    clients = zip(one.clients, other.clients).map {
-      Side(left: ClientFacts($0), right: ClientFacts($1))
+    clients = zip(leftWorld.clients, rightWorld.clients).map {
+      Pair(left: ClientFacts($0), right: ClientFacts($1))
     }
   }
 
@@ -48,11 +48,11 @@ public struct Comparison: Hashable, Sendable {
   public static func moments(
     _ history: History, branches left: Int, _ right: Int, after steps: Int?
   ) -> (left: Moment, right: Moment) {
-    let parting = history.lastCommonStep(left, right)
+    let forkStep = history.lastCommonStep(left, right)
     func moment(_ branch: Int) -> Moment {
       let end = history.branches[branch].end
       return Moment(
-        branch: branch, step: steps.map { parting + min(max($0, 0), end - parting) } ?? end)
+        branch: branch, step: steps.map { forkStep + min(max($0, 0), end - forkStep) } ?? end)
     }
     return (moment(left), moment(right))
   }
@@ -70,7 +70,7 @@ public struct ReplicaFacts: Hashable, Sendable {
   public let isCrashed: Bool
   public let isFaulty: Bool
   /// Whether the replica is running and is the primary or leader of its view.
-  public let leads: Bool
+  public let isLeader: Bool
   public let view: View
   /// Whether the replica is active in `view`, rather than still changing to it.
   public let isActive: Bool
@@ -81,13 +81,13 @@ public struct ReplicaFacts: Hashable, Sendable {
   public let stable: SequenceNumber
   /// The log slots that hold a proposal, in order; only the last 200 if the protocol never
   /// truncates its log.
-  public let numbers: [Number]
+  public let slots: [LogSlot]
   public let values: [Entry]
   /// The digest of the replica's service state.
   public let state: Digest
 
   /// The proposal and phase of one sequence number.
-  public struct Number: Hashable, Sendable {
+  public struct LogSlot: Hashable, Sendable {
     public let sequence: SequenceNumber
     public let digest: Digest
     public let phase: Phase
@@ -106,21 +106,21 @@ public struct ReplicaFacts: Hashable, Sendable {
     id = replica.id
     isCrashed = world.isCrashed(id)
     isFaulty = world.isFaulty(id)
-    leads = replica.leads && !isCrashed
+    isLeader = replica.isLeader && !isCrashed
     view = replica.view
     isActive = replica.isActive
     executed = replica.lastExecuted
     low = replica.watermarks?.lowerBound ?? .zero
     high = replica.watermarks?.upperBound ?? .zero
     stable = world.allReplicas.stableCheckpoint(of: id) ?? .zero
-    numbers = Self.log(of: replica, in: world)
+    slots = Self.log(of: replica, in: world)
     values = replica.state.store.entries.map { Entry(key: $0.key, value: $0.value) }
     state = replica.state.digest
   }
 
-  private static func log(of replica: ReplicaSummary, in world: World) -> [Number] {
+  private static func log(of replica: ReplicaSummary, in world: World) -> [LogSlot] {
     world.allReplicas.proposals(of: replica.id, in: world.protocol).map { n, digest, phase in
-      Number(
+      LogSlot(
         sequence: n, digest: digest, phase: phase,
         isExecuted: n <= replica.lastExecuted
           && world.executed(insteadOf: digest, at: n, by: replica.id) == nil)

@@ -7,45 +7,45 @@ internal import PBFT
 struct ForwardSearch: Sendable {
   /// The kind of moment that the search looks for.
   private enum Criterion: Sendable {
-    case landmark(NavigationTarget)
+    case target(NavigationTarget)
     /// One of several conditions becomes true.
     case condition(ConditionMonitor)
     /// The value of a watch expression differs from its starting value.
     case change(WatchExpression, from: WatchExpression.Value)
   }
 
-  private var sought: Criterion
+  private var criterion: Criterion
   /// The copy of the history, positioned at the step that the search has reached.
   private(set) var history: History
   /// The step at which the search gives up.
-  private let last: Int
+  private let stepLimit: Int
 
   /// Creates a search for a kind of event, starting after the last recorded step.
-  init(for landmark: NavigationTarget, from history: History) {
-    sought = .landmark(landmark)
+  init(for target: NavigationTarget, from history: History) {
+    criterion = .target(target)
     self.history = history
     self.history.seek(history.end)
-    last = history.end + TimeCommand.farthest
+    stepLimit = history.end + TimeCommand.forwardSearchLimit
   }
 
   /// Creates a search for the first step after the current one at which a condition becomes true.
   init(for conditions: [Condition], from history: History) {
-    sought = .condition(ConditionMonitor(conditions, history.world))
+    criterion = .condition(ConditionMonitor(conditions, history.world))
     self.history = history
-    last = history.step + TimeCommand.farthest
+    stepLimit = history.step + TimeCommand.forwardSearchLimit
   }
 
   /// Creates a search for the next change of a watch expression's value.
   init(forChangeOf watchExpression: WatchExpression, from history: History) {
-    sought = .change(watchExpression, from: history.world.value(of: watchExpression))
+    criterion = .change(watchExpression, from: history.world.value(of: watchExpression))
     self.history = history
-    last = history.step + TimeCommand.farthest
+    stepLimit = history.step + TimeCommand.forwardSearchLimit
   }
 
   /// Advances by at most `steps` steps, deducts them from `steps`, and returns whether a match was
   /// found.
   mutating func proceed(for steps: inout Int) throws(CommandError) -> Bool {
-    while history.step < last {
+    while history.step < stepLimit {
       guard steps > 0 else { return false }
       steps -= 1
       if history.step < history.end {
@@ -58,18 +58,19 @@ struct ForwardSearch: Sendable {
         }
         _ = try history.performAndRecord(.step)
       }
-      if isReached { return true }
+      if isAtMatch { return true }
     }
-    throw CommandError("no matching event occurs within the next \(TimeCommand.farthest) events")
+    throw CommandError(
+      "no matching event occurs within the next \(TimeCommand.forwardSearchLimit) events")
   }
 
-  private var isReached: Bool {
+  private var isAtMatch: Bool {
     mutating get {
-      switch sought {
-      case .landmark(let landmark): return history.marks(of: history.step).isLandmark(landmark)
-      case .condition(var watch):
-        history.stoppedAt = watch.becomesTrue(in: history.world)
-        sought = .condition(watch)
+      switch criterion {
+      case .target(let target): return history.marks(of: history.step).matches(target)
+      case .condition(var monitor):
+        history.stoppedAt = monitor.newlyTrueCondition(in: history.world)
+        criterion = .condition(monitor)
         return history.stoppedAt != nil
       case .change(let watchExpression, let value):
         return history.world.value(of: watchExpression) != value

@@ -5,10 +5,10 @@ extension History {
   // MARK: Branches
 
   mutating func rename(_ name: String) throws(CommandError) {
-    guard Branch.isName(name) else {
+    guard Branch.isValidName(name) else {
       throw CommandError(
         "\(name) is not a valid branch name",
-        help: "use 1 to \(Branch.longestName) letters, digits, - or _, but not only digits "
+        help: "use 1 to \(Branch.maxNameLength) letters, digits, - or _, but not only digits "
           + "and not start, end, of or off")
     }
     if let other = index(named: name), other != branch {
@@ -20,35 +20,37 @@ extension History {
     branchIndex.rename(old, to: name, at: branch)
   }
 
-  mutating func forget(_ name: String) throws(CommandError) {
-    let target = try known(name)
+  mutating func deleteBranch(_ name: String) throws(CommandError) {
+    let target = try requireBranch(named: name)
     guard target != 0 else {
       throw CommandError(
         "the first branch cannot be deleted because it contains the start of the run")
     }
-    var gone = Set([target])
+    var deleted = Set([target])
     // Children come after their parents in the array, so one pass finds all descendants.
     for index in branches.indices {
-      if let parent = branches[index].parent, gone.contains(parent) { gone.insert(index) }
+      if let parent = branches[index].parent, deleted.contains(parent) { deleted.insert(index) }
     }
-    guard !gone.contains(branch) else {
+    guard !deleted.contains(branch) else {
       throw CommandError(
         "the current step depends on branch \(name)", help: "go to another branch first")
     }
-    var places: [Int?] = []
-    var kept: [Branch] = []
+    var newIndices: [Int?] = []
+    var remainingBranches: [Branch] = []
     for index in branches.indices {
-      places.append(gone.contains(index) ? nil : kept.count)
-      if gone.contains(index) {
+      newIndices.append(deleted.contains(index) ? nil : remainingBranches.count)
+      if deleted.contains(index) {
         stepCount -= branches[index].actions.count
       } else {
-        kept.append(branches[index])
+        remainingBranches.append(branches[index])
       }
     }
-    for index in kept.indices { kept[index].parent = kept[index].parent.flatMap { places[$0] } }
-    branches = kept
+    for index in remainingBranches.indices {
+      remainingBranches[index].parent = remainingBranches[index].parent.flatMap { newIndices[$0] }
+    }
+    branches = remainingBranches
     branchIndex = BranchIndex(branches)
-    branch = places[branch] ?? 0
+    branch = newIndices[branch] ?? 0
   }
 
   // MARK: Notes
@@ -59,18 +61,19 @@ extension History {
   }
 
   mutating func setNote(_ text: String) throws(CommandError) {
-    guard text.utf8.count <= Note.longestText else {
+    guard text.utf8.count <= Note.maxTextLength else {
       throw CommandError(
         "a note of \(text.utf8.count) bytes is too long",
-        help: "the limit is \(Note.longestText) bytes")
+        help: "the limit is \(Note.maxTextLength) bytes")
     }
-    let here = owner(of: step)
+    let owningBranch = owner(of: step)
     let step = step
-    branches[here].notes.removeAll { $0.step == step }
+    branches[owningBranch].notes.removeAll { $0.step == step }
     guard !text.isEmpty else { return }
-    let after = branches[here].notes.firstIndex { $0.step > step }
+    let nextNoteIndex = branches[owningBranch].notes.firstIndex { $0.step > step }
     let note = Note(step: step, text: text)
-    branches[here].notes.insert(note, at: after ?? branches[here].notes.endIndex)
+    branches[owningBranch].notes.insert(
+      note, at: nextNoteIndex ?? branches[owningBranch].notes.endIndex)
   }
 
   // MARK: Breakpoints

@@ -34,7 +34,7 @@ extension History {
   /// Returns the actions of the current branch and its ancestors after step `first`, up to step
   /// `last`.
   package func recordedActions(after first: Int = 0, upTo last: Int) -> [RecordedAction] {
-    line(of: branch).filter { max($0.first, first + 1) <= min($0.last, last) }.flatMap {
+    path(of: branch).filter { max($0.first, first + 1) <= min($0.last, last) }.flatMap {
       recordedActions(of: $0.branch, after: max($0.first - 1, first), upTo: min($0.last, last))
     }
   }

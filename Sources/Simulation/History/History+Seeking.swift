@@ -6,27 +6,27 @@ extension History {
   public mutating func seek(_ target: Int) {
     let target = max(start, min(target, end))
     if target == step { return }
-    if target > step, target - step <= Self.kept {
+    if target > step, target - step <= Self.cachedStepCount {
       while step < target { _ = replayNextStep() }
       return
     }
-    leave(for: branch, target)
+    jump(to: branch, target)
   }
 
   /// Moves to a step of another branch, or to that branch's end if `step` is nil.
   public mutating func go(to branch: Int, step: Int? = nil) {
     guard branches.indices.contains(branch) else { return }
-    leave(for: branch, max(0, min(step ?? branches[branch].end, branches[branch].end)))
+    jump(to: branch, max(0, min(step ?? branches[branch].end, branches[branch].end)))
   }
 
-  private mutating func leave(for branch: Int, _ target: Int) {
+  private mutating func jump(to branch: Int, _ target: Int) {
     guard keepsPast else { return }
-    keepTip()
+    cacheTip()
     self.branch = branch
-    let steps = replay(to: target, keeping: Self.kept)
-    world = steps.world
-    recent = steps.traceEvents
-    recentStart = target - recent.count + 1
+    let replayed = replay(to: target, keeping: Self.cachedStepCount)
+    world = replayed.world
+    recentEvents = replayed.traceEvents
+    recentStart = target - recentEvents.count + 1
     isReplayed = true
   }
 
@@ -55,16 +55,16 @@ extension History {
   /// The trace events of one step of this branch.
   public func traceEvents(of step: Int) -> [TraceEvent] {
     let index = step - recentStart
-    if recent.indices.contains(index) { return recent[index] }
+    if recentEvents.indices.contains(index) { return recentEvents[index] }
     guard step > start, step <= end else { return [] }
     return replay(to: step, keeping: 1).traceEvents.last ?? []
   }
 
   /// The trace events of a range of steps of this branch, grouped by step.
   public func traceEvents(in steps: ClosedRange<Int>) -> [[TraceEvent]] {
-    var all: [[TraceEvent]] = []
-    visit(steps) { all.append($0) }
-    return all
+    var eventsByStep: [[TraceEvent]] = []
+    visit(steps) { eventsByStep.append($0) }
+    return eventsByStep
   }
 
   /// Visits the trace events of a range of steps of this branch, one step at a time.
@@ -73,12 +73,14 @@ extension History {
   public func visit(_ steps: ClosedRange<Int>, _ body: ([TraceEvent]) -> Void) {
     let (first, last) = (max(steps.lowerBound, start + 1), min(steps.upperBound, end))
     guard first <= last else { return }
-    if recent.indices.contains(first - recentStart), recent.indices.contains(last - recentStart) {
-      recent[(first - recentStart)...(last - recentStart)].forEach(body)
+    if recentEvents.indices.contains(first - recentStart),
+      recentEvents.indices.contains(last - recentStart)
+    {
+      recentEvents[(first - recentStart)...(last - recentStart)].forEach(body)
       return
     }
-    _ = walk(from: first - 1, to: last) { world, those in
-      if world.step >= first { body(those) }
+    _ = walk(from: first - 1, to: last) { world, stepEvents in
+      if world.step >= first { body(stepEvents) }
     }
   }
 
@@ -91,19 +93,19 @@ extension History {
   /// Returns the simulation's state at a step of any branch.
   public func world(at moment: Moment) -> World {
     if moment.branch == branch { return world(at: moment.step) }
-    var other = self
-    other.branch = moment.branch
-    return other.replay(to: max(0, min(moment.step, other.end)), keeping: 0).world
+    var history = self
+    history.branch = moment.branch
+    return history.replay(to: max(0, min(moment.step, history.end)), keeping: 0).world
   }
 
   /// Replays to `target` from a snapshot, and returns the state there with the trace events of the
   /// last `traceStepCount` steps.
   private func replay(
-    to target: Int, keeping kept: Int
+    to target: Int, keeping traceStepCount: Int
   ) -> (world: World, traceEvents: [[TraceEvent]]) {
     var traceEvents: [[TraceEvent]] = []
-    let world = walk(from: max(0, target - kept), to: target) { world, those in
-      if world.step > target - kept { traceEvents.append(those) }
+    let world = walk(from: max(0, target - traceStepCount), to: target) { world, stepEvents in
+      if world.step > target - traceStepCount { traceEvents.append(stepEvents) }
     }
     return (world, traceEvents)
   }
@@ -124,14 +126,14 @@ extension History {
   func walk(_ world: inout World, to target: Int, _ visit: (World, [TraceEvent]) -> Void) {
     // Compute the segments once, because finding each step's branch would climb the tree every
     // time.
-    let line = line(of: branch)
-    var place = 0
+    let segments = path(of: branch)
+    var index = 0
     while world.step < target {
-      while line[place].last <= world.step { place += 1 }
-      let action = branches[line[place].branch].actions[world.step + 1 - line[place].first]
+      while segments[index].last <= world.step { index += 1 }
+      let action = branches[segments[index].branch].actions[world.step + 1 - segments[index].first]
       do throws(CommandError) {
-        let those = try Self.apply(action, on: &world)
-        visit(world, those)
+        let stepEvents = try Self.apply(action, on: &world)
+        visit(world, stepEvents)
       } catch {
         preconditionFailure("what was done at step \(world.step) cannot be done again: \(error)")
       }
@@ -143,7 +145,9 @@ extension History {
     var limit = step
     while let current = branch {
       let first = branches[current].firstSnapshot
-      if limit >= first { return branches[current].snapshots[(limit - first) / Self.stride] }
+      if limit >= first {
+        return branches[current].snapshots[(limit - first) / Self.snapshotInterval]
+      }
       limit = min(limit, branches[current].fork)
       branch = branches[current].parent
     }

@@ -20,18 +20,18 @@ extension History {
   mutating func performAtOnce(_ command: TimeCommand) throws(CommandError) {
     switch command {
     case .back(let count): try back(count)
-    case .previous(let landmark): try previous(landmark)
+    case .previous(let target): try previous(target)
     case .goTo(let step, let name): try go(step, name)
     case .goToTime(let instant): try go(to: instant)
     case .name(let name): try rename(name)
     case .note(let text): try setNote(text)
     case .breakAt(let condition):
-      try world.resolve(condition)
+      try world.validate(condition)
       if !breakpoints.contains(condition) { breakpoints.append(condition) }
     case .breakOff(let condition): try removeBreakpoint(condition)
     case .watch(let watchExpression): try watch(watchExpression)
     case .watchOff(let watchExpression): try stopWatching(watchExpression)
-    case .forget(let name): try forget(name)
+    case .forget(let name): try deleteBranch(name)
     case .forward, .backFor, .backUntil, .next: preconditionFailure("\(command) goes on and on")
     }
   }
@@ -43,14 +43,14 @@ extension History {
   /// - Throws: `CommandError` if no event is pending or the history is full.
   @discardableResult
   public mutating func advance() throws(CommandError) -> [TraceEvent] {
-    var watch = ConditionMonitor(breakpoints, world)
+    var monitor = ConditionMonitor(breakpoints, world)
     let traceEvents = step < end ? replayNextStep() : try perform(.step)
-    stoppedAt = watch.becomesTrue(in: world)
+    stoppedAt = monitor.newlyTrueCondition(in: world)
     return traceEvents
   }
 
   private mutating func back(_ count: Int) throws(CommandError) {
-    try checkPast()
+    try checkCanGoBack()
     guard count <= step else {
       throw CommandError(
         "cannot go back \(count) steps from step \(step)", help: "use `goto 0` to go to the start")
@@ -58,7 +58,7 @@ extension History {
     seek(step - count)
   }
 
-  func checkPast() throws(CommandError) {
+  func checkCanGoBack() throws(CommandError) {
     if step == 0 { throw CommandError("already at the first step") }
   }
 
@@ -66,12 +66,12 @@ extension History {
   package func latestStep(notAfter instant: Instant) -> Int {
     // Time is monotonic, so a binary search finds the last snapshot not after `instant`.
     let low: Int =
-      (1..<step / Self.stride + 1).partitionPoint {
-        snapshot(atOrBefore: $0 * Self.stride).now > instant
+      (1..<step / Self.snapshotInterval + 1).partitionPoint {
+        snapshot(atOrBefore: $0 * Self.snapshotInterval).now > instant
       } - 1
     // A short branch has no snapshot of its own, so the nearest one may be further back.
-    var found = snapshot(atOrBefore: low * Self.stride).step
-    _ = walk(from: found, to: min((low + 1) * Self.stride, step)) { world, _ in
+    var found = snapshot(atOrBefore: low * Self.snapshotInterval).step
+    _ = walk(from: found, to: min((low + 1) * Self.snapshotInterval, step)) { world, _ in
       if world.now <= instant { found = world.step }
     }
     return found
@@ -88,24 +88,24 @@ extension History {
     var search = BackwardSearch(conditions, before: limit, from: earliest)
     var steps = Int.max
     while !search.proceed(in: self, for: &steps) {}
-    return search.found
+    return search.match
   }
 
   // MARK: Navigation targets
 
-  private mutating func previous(_ landmark: NavigationTarget) throws(CommandError) {
-    try checkPast()
-    try check(landmark)
+  private mutating func previous(_ target: NavigationTarget) throws(CommandError) {
+    try checkCanGoBack()
+    try check(target)
     // Nothing has happened at step 0, but it may have a note.
-    let first = landmark == .note ? 0 : 1
-    guard let known = find(landmark, in: first..<max(step, first), isLast: true) else {
+    let first = target == .note ? 0 : 1
+    guard let matchingStep = find(target, in: first..<max(step, first), isLast: true) else {
       throw CommandError("no matching event occurred before step \(step)")
     }
-    seek(known)
+    seek(matchingStep)
   }
 
-  func check(_ landmark: NavigationTarget) throws(CommandError) {
-    switch landmark {
+  func check(_ target: NavigationTarget) throws(CommandError) {
+    switch target {
     case .at(let replica): try world.check(.replica(replica))
     case .change(let watchExpression): try world.check(watchExpression)
     default: break
@@ -114,21 +114,23 @@ extension History {
 
   /// Returns the first step in the range that matches the target, or the last such step if `isLast`
   /// is true.
-  func find(_ landmark: NavigationTarget, in steps: Range<Int>, isLast: Bool) -> Int? {
-    let line = line(of: branch)
-    if landmark == .note {
-      let found = notes(along: line).map(\.step).filter(steps.contains)
+  func find(_ target: NavigationTarget, in steps: Range<Int>, isLast: Bool) -> Int? {
+    let segments = path(of: branch)
+    if target == .note {
+      let found = notes(along: segments).map(\.step).filter(steps.contains)
       return isLast ? found.last : found.first
     }
-    for stretch in isLast ? line.reversed() : line {
+    for segment in isLast ? segments.reversed() : segments {
       let (first, end) = (
-        max(stretch.first, steps.lowerBound), min(stretch.last + 1, steps.upperBound)
+        max(segment.first, steps.lowerBound), min(segment.last + 1, steps.upperBound)
       )
       guard first < end else { continue }
-      let marks = branches[stretch.branch].marks[(first - stretch.first)..<(end - stretch.first)]
-      let isWanted = { (marks: StepMarks) in marks.isLandmark(landmark) }
-      if let place = isLast ? marks.lastIndex(where: isWanted) : marks.firstIndex(where: isWanted) {
-        return stretch.first + place
+      let marks = branches[segment.branch].marks[(first - segment.first)..<(end - segment.first)]
+      let matchesTarget = { (marks: StepMarks) in marks.matches(target) }
+      if let offset = isLast
+        ? marks.lastIndex(where: matchesTarget) : marks.firstIndex(where: matchesTarget)
+      {
+        return segment.first + offset
       }
     }
     return nil
@@ -137,7 +139,8 @@ extension History {
   // MARK: The `goto` command
 
   private mutating func go(_ step: Int?, _ name: String?) throws(CommandError) {
-    let target = try name.map { name throws(CommandError) in try known(name) } ?? branch
+    let target =
+      try name.map { name throws(CommandError) in try requireBranch(named: name) } ?? branch
     if let step, step > branches[target].end {
       throw CommandError(
         "\(branches[target].name) ends at step \(branches[target].end)",
@@ -147,22 +150,22 @@ extension History {
   }
 
   private mutating func go(to instant: Instant) throws(CommandError) {
-    let present = step
+    let originalStep = step
     // `latestStep(notAfter:)` searches only up to the current step, so move to the end first.
     seek(end)
     // The screen shows rounded times, so accept the rounded end time as the end.
     guard instant <= world.now || instant.rounded == world.now.rounded else {
-      let last = world.now
-      seek(present)
+      let endTime = world.now
+      seek(originalStep)
       throw CommandError(
-        "\(branches[branch].name) ends at \(last.rounded) s, before that time",
+        "\(branches[branch].name) ends at \(endTime.rounded) s, before that time",
         help: "use `run until time …` to continue from there")
     }
     seek(latestStep(notAfter: instant))
   }
 
   /// Returns the index of the branch with this name, or throws if there is none.
-  func known(_ name: String) throws(CommandError) -> Int {
+  func requireBranch(named name: String) throws(CommandError) -> Int {
     if let index = index(named: name) { return index }
     throw CommandError(
       "there is no branch \(name)",

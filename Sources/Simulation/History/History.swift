@@ -12,15 +12,15 @@ public struct History: Sendable {
   public internal(set) var branch = 0
   public internal(set) var branches: [Branch]
   /// The trace events of the latest steps up to now, oldest first; enough for one screen.
-  public internal(set) var recent: [[TraceEvent]] = []
+  public internal(set) var recentEvents: [[TraceEvent]] = []
   /// The conditions that stop a run when they become true.
   public internal(set) var breakpoints: [Condition] = []
   /// The breakpoint at which the last run stopped, if one did.
   public internal(set) var stoppedAt: Condition?
   /// The expressions that the user is watching.
-  public internal(set) var watched: [WatchExpression] = []
+  public internal(set) var watchExpressions: [WatchExpression] = []
   /// The maximum number of watch expressions.
-  public static let mostWatched = 4
+  public static let maxWatchExpressions = 4
   /// The maximum number of steps over all branches.
   ///
   /// Each additional branch also counts as ``Branch/overheadInSteps`` steps.
@@ -33,7 +33,7 @@ public struct History: Sendable {
 
   var branchIndex: BranchIndex
   /// The number of branches ever created, including deleted ones.
-  var openedBranches = 1
+  var createdBranchCount = 1
   /// The step to which the first element of `recentEvents` belongs.
   package var recentStart = 1
   /// Whether the current state was reached by replay, and therefore uses simulated signatures.
@@ -54,20 +54,20 @@ public struct History: Sendable {
   ///
   /// A snapshot takes 200 kB, including the disks and the invariant checker. Replaying one interval
   /// takes 2 ms.
-  public static let stride = 1_024
+  public static let snapshotInterval = 1_024
   /// The number of steps before the current one whose trace events are cached.
-  static let kept = 256
+  static let cachedStepCount = 256
   /// The default step limit, which takes about 145 MB with four replicas.
-  public static let ordinaryLimit = 1_000_000
+  public static let defaultLimit = 1_000_000
 
   /// Creates a history that records at most `limit` steps.
   ///
   /// The replicas run `nodeType` if it is given, and otherwise the configured protocol.
   public init(
-    _ configuration: Configuration, limit: Int = ordinaryLimit,
-    playedBy guest: (any Node.Type)? = nil
+    _ configuration: Configuration, limit: Int = defaultLimit,
+    playedBy nodeType: (any Node.Type)? = nil
   ) {
-    world = World(configuration, playedBy: guest)
+    world = World(configuration, playedBy: nodeType)
     branches = [Branch(id: 0, name: "main", parent: nil, fork: 0, snapshots: [world.snapshot])]
     branchIndex = BranchIndex(branches)
     self.limit = limit
@@ -96,7 +96,7 @@ public struct History: Sendable {
   public var end: Int { keepsPast ? branches[branch].end : step }
 
   /// Whether the history has reached its step limit.
-  package var isFull: Bool { stepCount + (branches.count - 1) * Branch.weight >= limit }
+  package var isFull: Bool { stepCount + (branches.count - 1) * Branch.overheadInSteps >= limit }
 
   /// Records a command as an empty step, without carrying it out.
   package mutating func skip(_ command: Command) throws(CommandError) {
@@ -122,19 +122,19 @@ public struct History: Sendable {
   /// - Throws: `CommandError` if the command fails or the history is full. Events before the error
   ///   have already been reported.
   public mutating func perform(
-    _ command: Command, _ tell: ([TraceEvent]) -> Void
+    _ command: Command, _ onEvents: ([TraceEvent]) -> Void
   ) throws(CommandError) {
     switch command {
     case .run, .runUntil:
       var resumableOperation = ResumableOperation(command)
-      try resumableOperation.finish(in: &self, tell)
+      try resumableOperation.finish(in: &self, onEvents)
     case .step:
       stoppedAt = nil
-      tell(try performAndRecord(.step))
+      onEvents(try performAndRecord(.step))
     default:
       stoppedAt = nil
       for single in world.singleDeliveries(of: command) ?? [command] {
-        tell(try performAndRecord(.command(single)))
+        onEvents(try performAndRecord(.command(single)))
       }
     }
   }
@@ -144,13 +144,13 @@ public struct History: Sendable {
   /// A run replays the recorded actions, including commands, before it processes new events. With
   /// `ignoringRecordedCommands` it only processes events, and the recorded commands stay on their
   /// branch.
-  mutating func next(until end: Instant, onOwnWay: Bool) -> Action? {
-    if step < self.end, !onOwnWay {
+  mutating func nextAction(until end: Instant, ignoringRecordedCommands: Bool) -> Action? {
+    if step < self.end, !ignoringRecordedCommands {
       switch action(after: step) {
       case .command(let command): return .command(command)
       case .skipped(let command): return .skipped(command)
-      case .wait(let start, to: let known):
-        return known <= end ? .wait(from: start, to: known) : nil
+      case .wait(let start, to: let waitEnd):
+        return waitEnd <= end ? .wait(from: start, to: waitEnd) : nil
       case .step: break
       }
     }
@@ -162,8 +162,8 @@ public struct History: Sendable {
   mutating func performAndRecord(_ action: Action) throws(CommandError) -> [TraceEvent] {
     guard keepsPast else { return try Self.apply(action, on: &world) }
     if step < end, self.action(after: step) == action { return replayNextStep() }
-    if let known = branch(doing: action) {
-      branch = known
+    if let existingBranch = branch(continuingWith: action) {
+      branch = existingBranch
       return replayNextStep()
     }
     guard !isFull else {
@@ -177,17 +177,17 @@ public struct History: Sendable {
       isReplayed = false
     }
     // A rejected command throws before changing any state, so no rollback is needed.
-    let before = step
+    let previousStep = step
     let traceEvents = try Self.apply(action, on: &world)
     // Acting at an earlier step opens a new branch, and keeps the recorded steps intact.
-    if before < end { openBranch(after: before, with: action) }
+    if previousStep < end { openBranch(after: previousStep, with: action) }
     let marks = StepMarks(traceEvents, in: world)
     branches[branch].append(
       action, marks, entering: marks.contains(.view) ? world.latestView : nil)
-    let previous: UInt64 = eventHash(at: Moment(branch: branch, step: before))
+    let previous: UInt64 = eventHash(at: Moment(branch: branch, step: previousStep))
     branches[branch].eventHashes.append(EventHash.after(previous, traceEvents))
     stepCount += 1
-    if world.step % Self.stride == 0, world.step >= branches[branch].firstSnapshot {
+    if world.step % Self.snapshotInterval == 0, world.step >= branches[branch].firstSnapshot {
       branches[branch].snapshots.append(world.snapshot)
     }
     appendToRecent(traceEvents)
@@ -199,13 +199,13 @@ public struct History: Sendable {
   ) throws(CommandError) -> [TraceEvent] {
     var traceEvents: [TraceEvent] = []
     switch action {
-    case .step: try world.performOne(.step, &traceEvents)
+    case .step: try world.performSingleStep(.step, &traceEvents)
     case .wait(_, to: let instant):
       // A wait counts as a step, so that the user can return to it.
       world.step += 1
       world.wait(until: instant)
     case .skipped: world.step += 1
-    case .command(let command): try world.performOne(command, &traceEvents)
+    case .command(let command): try world.performSingleStep(command, &traceEvents)
     }
     return traceEvents
   }
@@ -219,10 +219,10 @@ public struct History: Sendable {
   /// Appends the trace events of a step to `recentEvents`, and discards the oldest when that cache
   /// is full.
   mutating func appendToRecent(_ traceEvents: [TraceEvent]) {
-    recent.append(traceEvents)
-    if recent.count > 3 * Self.kept {
-      recent.removeFirst(2 * Self.kept)
-      recentStart += 2 * Self.kept
+    recentEvents.append(traceEvents)
+    if recentEvents.count > 3 * Self.cachedStepCount {
+      recentEvents.removeFirst(2 * Self.cachedStepCount)
+      recentStart += 2 * Self.cachedStepCount
     }
   }
 }
@@ -230,20 +230,22 @@ public struct History: Sendable {
 /// Detects when one of several conditions becomes true.
 struct ConditionMonitor: Sendable {
   private let conditions: [Condition]
-  private var held: [Bool]
+  private var truthValues: [Bool]
   private var counts = SentMessageCounts()
 
   init(_ conditions: [Condition], _ world: World) {
     self.conditions = conditions
-    held = []
-    held = conditions.map { world.holds($0, &counts) }
+    truthValues = []
+    truthValues = conditions.map { world.holds($0, &counts) }
   }
 
   /// Returns the first condition that has become true since the previous check.
-  mutating func becomesTrue(in world: World) -> Condition? {
+  mutating func newlyTrueCondition(in world: World) -> Condition? {
     guard !conditions.isEmpty else { return nil }
-    let before = held
-    held = conditions.map { world.holds($0, &counts) }
-    return conditions.indices.first { held[$0] && !before[$0] }.map { conditions[$0] }
+    let previousValues = truthValues
+    truthValues = conditions.map { world.holds($0, &counts) }
+    return conditions.indices.first { truthValues[$0] && !previousValues[$0] }.map {
+      conditions[$0]
+    }
   }
 }

@@ -5,7 +5,7 @@ internal import PBFT
 /// With it, a caller can keep its results for the part of the path that has not changed.
 public struct HistoryCursor: Sendable {
   /// The visited step ranges, each with the stable ID of its branch.
-  private var known: [(id: Int, first: Int, last: Int)] = []
+  private var visitedSegments: [(id: Int, first: Int, last: Int)] = []
 
   public init() {}
 
@@ -14,62 +14,67 @@ public struct HistoryCursor: Sendable {
   ///
   /// This suits callers that look up steps on demand. The path includes the steps after the current
   /// one.
-  public mutating func turn(to history: History) -> Int {
-    let line = line(of: history)
-    defer { known = line }
-    return common(with: line)
+  public mutating func adoptPath(of history: History) -> Int {
+    let path = path(of: history)
+    defer { visitedSegments = path }
+    return lastCommonStep(with: path)
   }
 
   /// Returns the last visited step that is still on the history's current path.
-  package func common(with history: History) -> Int { common(with: line(of: history)) }
+  package func lastCommonStep(with history: History) -> Int {
+    lastCommonStep(with: path(of: history))
+  }
 
   /// Passes the trace events of each unvisited step, up to the current one, to `body`.
   ///
   /// One call covers at most `intervals` snapshot intervals. Callers must first discard their
   /// results for the steps after ``lastCommonStep(with:)``.
   package mutating func follow(
-    _ history: History, atMost parts: Int?, _ body: ([TraceEvent]) -> Void
+    _ history: History, atMost intervals: Int?, _ body: ([TraceEvent]) -> Void
   ) {
-    go(along: history, atMost: parts) { history.visit($0, body) }
+    advance(along: history, atMost: intervals) { history.visit($0, body) }
   }
 
   /// Passes the range of unvisited steps, up to the current one, to `visit`.
   ///
   /// One call covers at most `intervals` snapshot intervals.
-  mutating func go(along history: History, atMost parts: Int?, _ visit: (ClosedRange<Int>) -> Void)
-  {
-    let line = line(of: history)
-    let common = common(with: line)
-    guard history.step > common else {
-      forget(after: common)
+  mutating func advance(
+    along history: History, atMost intervals: Int?, _ visit: (ClosedRange<Int>) -> Void
+  ) {
+    let path = path(of: history)
+    let commonStep = lastCommonStep(with: path)
+    guard history.step > commonStep else {
+      forget(after: commonStep)
       return
     }
-    let end = parts.map { (common / History.stride + $0) * History.stride } ?? .max
+    let end =
+      intervals.map { (commonStep / History.snapshotInterval + $0) * History.snapshotInterval }
+      ?? .max
     let last = min(history.step, end)
-    visit((common + 1)...last)
-    known = line.compactMap { stretch in
-      stretch.first > last ? nil : (stretch.id, stretch.first, min(stretch.last, last))
+    visit((commonStep + 1)...last)
+    visitedSegments = path.compactMap { segment in
+      segment.first > last ? nil : (segment.id, segment.first, min(segment.last, last))
     }
   }
 
-  private func line(of history: History) -> [(id: Int, first: Int, last: Int)] {
-    history.line(of: history.branch).filter { $0.first <= $0.last }.map {
+  private func path(of history: History) -> [(id: Int, first: Int, last: Int)] {
+    history.path(of: history.branch).filter { $0.first <= $0.last }.map {
       (id: history.branches[$0.branch].id, first: $0.first, last: $0.last)
     }
   }
 
-  private func common(with line: [(id: Int, first: Int, last: Int)]) -> Int {
-    var common = 0
-    for (mine, other) in zip(known, line) {
-      guard mine.id == other.id, mine.first == other.first else { break }
-      common = min(mine.last, other.last)
-      if mine.last != other.last { break }
+  private func lastCommonStep(with path: [(id: Int, first: Int, last: Int)]) -> Int {
+    var commonStep = 0
+    for (visited, current) in zip(visitedSegments, path) {
+      guard visited.id == current.id, visited.first == current.first else { break }
+      commonStep = min(visited.last, current.last)
+      if visited.last != current.last { break }
     }
-    return common
+    return commonStep
   }
 
   private mutating func forget(after step: Int) {
-    known = known.compactMap {
+    visitedSegments = visitedSegments.compactMap {
       $0.first > step ? nil : ($0.id, $0.first, min($0.last, step))
     }
   }

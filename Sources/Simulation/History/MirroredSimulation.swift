@@ -10,17 +10,17 @@ public struct MirroredSimulation: Sendable {
   /// The mirror's own history, kept at the same simulated time as the history that it follows.
   public private(set) var history: History
   /// The commands that could not be performed in this simulation, with their errors.
-  public private(set) var foreign: [InapplicableCommand] = []
+  public private(set) var inapplicableCommands: [InapplicableCommand] = []
   /// The number of times that the mirror has restarted because the followed history moved back.
   package private(set) var restarts: Int = 0
-  private var trail = HistoryCursor()
+  private var cursor = HistoryCursor()
 
   /// A command that could not be performed in the mirrored simulation, with its step and its error.
   public struct InapplicableCommand: Hashable, Sendable {
     /// The step of the followed history at which the command was given.
     public let step: Int
     public let command: Command
-    public let refusal: CommandError
+    public let error: CommandError
   }
 
   public init(_ configuration: Configuration) {
@@ -33,7 +33,7 @@ public struct MirroredSimulation: Sendable {
   /// Creates a mirror that runs another protocol with the same seed, clients, latencies and fault
   /// tolerance.
   public init(of protocol: ReplicationProtocol, beside configuration: Configuration) {
-    self.init(configuration.playing(`protocol`))
+    self.init(configuration.adapted(to: `protocol`))
   }
 
   public var `protocol`: ReplicationProtocol { configuration.settings.protocol }
@@ -43,31 +43,31 @@ public struct MirroredSimulation: Sendable {
   /// It performs the commands given since the last call, and restarts from the beginning if the
   /// history has moved back.
   public mutating func follow(_ history: History) {
-    let known = min(trail.common(with: history), history.step)
-    if known < last || world.now > history.world.now { begin() }
-    var trail = trail
-    trail.follow(history, atMost: nil) { traceEvents in
+    let commonStep = min(cursor.lastCommonStep(with: history), history.step)
+    if commonStep < lastCommandStep || world.now > history.world.now { restart() }
+    var cursor = cursor
+    cursor.follow(history, atMost: nil) { traceEvents in
       for traceEvent in traceEvents {
         guard case .command(let command) = traceEvent.kind else { continue }
-        last = traceEvent.step
-        pass(until: traceEvent.time)
+        lastCommandStep = traceEvent.step
+        run(until: traceEvent.time)
         perform(command, at: traceEvent.step)
       }
     }
-    self.trail = trail
-    pass(until: history.world.now)
+    self.cursor = cursor
+    run(until: history.world.now)
   }
 
   /// The step, in the followed history, of the last mirrored command.
-  private var last = 0
+  private var lastCommandStep = 0
 
-  private mutating func begin() {
+  private mutating func restart() {
     history = History(configuration)
-    (foreign, trail, last) = ([], HistoryCursor(), 0)
+    (inapplicableCommands, cursor, lastCommandStep) = ([], HistoryCursor(), 0)
     restarts += 1
   }
 
-  private mutating func pass(until instant: Instant) {
+  private mutating func run(until instant: Instant) {
     guard instant > world.now else { return }
     let duration = Duration(microseconds: instant.microseconds - world.now.microseconds)
     _ = try? history.perform(.run(duration))
@@ -83,7 +83,7 @@ public struct MirroredSimulation: Sendable {
       }
       try history.perform(command)
     } catch {
-      foreign.append(InapplicableCommand(step: step, command: command, refusal: error))
+      inapplicableCommands.append(InapplicableCommand(step: step, command: command, error: error))
     }
   }
 }
@@ -91,21 +91,21 @@ public struct MirroredSimulation: Sendable {
 extension Configuration {
   /// Returns an equivalent configuration for another protocol, sized to tolerate the same number of
   /// faults.
-  public func playing(_ protocol: ReplicationProtocol) -> Configuration {
+  public func adapted(to protocol: ReplicationProtocol) -> Configuration {
     guard `protocol` != settings.protocol else { return self }
     let faults = settings.cluster.faultsTolerated
-    var own = Settings(of: `protocol`, like: settings)
+    var newSettings = Settings(of: `protocol`, like: settings)
     // Protocols with the same allowed cluster sizes need the same number of replicas for a given f.
-    let isAlike = settings.protocol.sizes == `protocol`.sizes
-    own.cluster =
-      isAlike
+    let hasSameSizes = settings.protocol.sizes == `protocol`.sizes
+    newSettings.cluster =
+      hasSameSizes
       ? settings.cluster
       : Cluster(replicaCount: `protocol`.replicas(tolerating: faults), of: `protocol`)
-        ?? own.cluster
-    var other = Configuration(
-      settings: own, seed: seed, clientCount: clientCount, leastLatency: leastLatency,
+        ?? newSettings.cluster
+    var configuration = Configuration(
+      settings: newSettings, seed: seed, clientCount: clientCount, leastLatency: leastLatency,
       mostLatency: mostLatency, scheme: scheme)
-    other.timerSpread = timerSpread
-    return other
+    configuration.timerSpread = timerSpread
+    return configuration
   }
 }

@@ -27,12 +27,12 @@ public enum NavigationTarget: Hashable, Sendable {
   case change(WatchExpression)
 
   /// The targets that take no argument, in menu order.
-  public static let general: [NavigationTarget] = [
+  public static let withoutArguments: [NavigationTarget] = [
     .phase, .event, .view, .refusal, .violation, .checkpoint, .fault, .timeout, .note,
   ]
 
   /// The target's name in a command, such as `view` in `next view`.
-  public var word: String {
+  public var keyword: String {
     switch self {
     case .phase: "phase"
     case .event: "event"
@@ -72,29 +72,29 @@ public struct StepMarks: OptionSet, Hashable, Sendable {
   /// A state transfer completes.
   public static let transfer = StepMarks(rawValue: 512)
 
-  private static let event: StepMarks = [
+  private static let notableEvents: StepMarks = [
     .viewChange, .refusal, .violation, .checkpoint, .fault, .timeout, .transfer,
   ]
   /// The first of the per-replica bits: bit 16 + i marks an event at replica i.
-  private static let firstReplica: UInt32 = 16
+  private static let firstReplicaBit: UInt32 = 16
 
   /// Whether these marks match the target.
   ///
   /// Notes and value changes have no marks, and never match.
-  func isLandmark(_ landmark: NavigationTarget) -> Bool { !isDisjoint(with: Self.of(landmark)) }
+  func matches(_ target: NavigationTarget) -> Bool { !isDisjoint(with: Self.matching(target)) }
 
   /// Returns the marks that match a target; empty for notes and value changes.
-  static func of(_ landmark: NavigationTarget) -> StepMarks {
-    switch landmark {
+  static func matching(_ target: NavigationTarget) -> StepMarks {
+    switch target {
     case .phase: .phase
-    case .event: event
+    case .event: notableEvents
     case .view: .view
     case .refusal: .refusal
     case .violation: .violation
     case .checkpoint: [.checkpoint, .transfer]
     case .fault: .fault
     case .timeout: .timeout
-    case .at(let replica): StepMarks(rawValue: 1 << (firstReplica + UInt32(replica.index)))
+    case .at(let replica): StepMarks(rawValue: 1 << (firstReplicaBit + UInt32(replica.index)))
     case .note, .change: []
     }
   }
@@ -103,10 +103,10 @@ public struct StepMarks: OptionSet, Hashable, Sendable {
   init(_ traceEvents: [TraceEvent], in world: World) {
     var marks: StepMarks = []
     for traceEvent in traceEvents {
-      let kind = traceEvent.kind.ofEither
+      let kind = traceEvent.kind.unwrappingTwin
       marks.formUnion(Self.marks(kind, in: world))
-      if case .replica(let replica)? = kind.place {
-        marks.formUnion(StepMarks(rawValue: 1 << (Self.firstReplica + UInt32(replica.index))))
+      if case .replica(let replica)? = kind.participant {
+        marks.formUnion(StepMarks(rawValue: 1 << (Self.firstReplicaBit + UInt32(replica.index))))
       }
     }
     self = marks
@@ -123,8 +123,8 @@ public struct StepMarks: OptionSet, Hashable, Sendable {
       isActive && world.isFirst(replica, in: view) ? [.view, .viewChange] : .viewChange
     case .observed(.replica(let replica), .epoch(let members)):
       world.isFirst(replica, in: View(0, in: members.epoch)) ? .view : []
-    case .receive(_, _, _, _, let finding), .observed(_, .judgedLater(_, let finding)):
-      finding.verdict == .refused ? .refusal : []
+    case .receive(_, _, _, _, let result), .observed(_, .judgedLater(_, let result)):
+      result.verdict == .refused ? .refusal : []
     case .violation: .violation
     case .observed(_, .stable): .checkpoint
     case .observed(_, .transferred): .transfer
@@ -145,20 +145,20 @@ extension World {
   fileprivate func isFirst(
     _ replica: ReplicaID, _ phase: Phase, _ view: View, _ n: SequenceNumber, _ digest: Digest
   ) -> Bool {
-    let others = ~(UInt16(1) << UInt16(replica.index))
+    let otherReplicasMask = ~(UInt16(1) << UInt16(replica.index))
     let agreements = invariantChecker.phaseRecords.record(of: n.number)?.agreements ?? []
     return !agreements.contains {
-      $0.view == view && $0.digest == digest && $0.mask(phase) & others != 0
+      $0.view == view && $0.digest == digest && $0.mask(phase) & otherReplicasMask != 0
     }
   }
 
   fileprivate func isFirst(
     _ replica: ReplicaID, toExecute digest: Digest, at n: SequenceNumber
   ) -> Bool {
-    let others = ~(UInt16(1) << UInt16(replica.index))
+    let otherReplicasMask = ~(UInt16(1) << UInt16(replica.index))
     let executions =
       invariantChecker.service.executionRecords.record(of: n.number)?.executions ?? []
-    return !executions.contains { $0.digest == digest && $0.replicas & others != 0 }
+    return !executions.contains { $0.digest == digest && $0.replicas & otherReplicasMask != 0 }
   }
 
   /// Whether no other replica is in this view or a later one.

@@ -17,7 +17,7 @@ public struct Replay: Sendable {
     while position == traceEvents.count {
       guard history.step < history.end else { return nil }
       history.seek(history.step + 1)
-      traceEvents = history.recent.last ?? []
+      traceEvents = history.recentEvents.last ?? []
       position = 0
     }
     position += 1

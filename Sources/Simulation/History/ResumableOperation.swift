@@ -23,31 +23,31 @@ public struct ResumableOperation: Sendable {
   }
 
   private enum Stage: Sendable {
-    case command(Command), again(Command), time(TimeCommand)
+    case command(Command), savedCommand(Command), timeCommand(TimeCommand)
     case running(RunOperation)
     case stepping(to: Int, ConditionMonitor)
     /// Searching earlier steps.
     ///
     /// Without a match, the history moves to the fallback step, or the operation fails if that is
     /// nil.
-    case lookingBack(else: Int?)
+    case searchingBackward(fallback: Int?)
     /// Searching later steps.
     ///
     /// Without a match, the history stays unchanged.
-    case lookingAhead
+    case searchingForward
     /// Searching for the previous change of a watched value.
-    case tracing
+    case findingPreviousChange
   }
 
   private var stage: Stage
-  private var hindsight = BackwardSearch([], before: 0)
-  private var outlook: ForwardSearch?
+  private var backwardSearch = BackwardSearch([], before: 0)
+  private var forwardSearch: ForwardSearch?
   /// The values of the watch expression collected in the `findingPreviousChange` stage.
-  private var course = WatchHistory()
+  private var watchHistory = WatchHistory()
 
   /// The breakpoints that do not stop this operation.
-  private var ignored: [Condition] = []
-  private var isOnOwnWay = false
+  private var ignoredBreakpoints: [Condition] = []
+  private var ignoresRecordedCommands = false
 
   /// Creates an operation that performs a command.
   ///
@@ -57,27 +57,27 @@ public struct ResumableOperation: Sendable {
     _ command: Command, ignoring breakpoints: [Condition] = [], onOwnWay: Bool = false
   ) {
     stage = .command(command)
-    ignored = breakpoints
-    isOnOwnWay = onOwnWay
+    ignoredBreakpoints = breakpoints
+    ignoresRecordedCommands = onOwnWay
   }
 
   public init(_ command: TimeCommand, ignoring breakpoints: [Condition] = []) {
-    stage = .time(command)
-    ignored = breakpoints
+    stage = .timeCommand(command)
+    ignoredBreakpoints = breakpoints
   }
 
   /// Creates an operation that replays a command from a saved session.
   ///
   /// A run that contains no event is always recorded as one wait, so that it forks a branch as it
   /// did originally. An ordinary run would stay on the existing branch.
-  public init(again command: Command) { stage = .again(command) }
+  public init(again command: Command) { stage = .savedCommand(command) }
 
   /// Creates a forward search for a step at which one of the conditions becomes true.
   ///
   /// If there is none, the history stays unchanged.
   public init(from history: History, toOneOf conditions: [Condition]) {
-    stage = .lookingAhead
-    outlook = ForwardSearch(for: conditions, from: history)
+    stage = .searchingForward
+    forwardSearch = ForwardSearch(for: conditions, from: history)
   }
 
   /// Creates an operation that advances `count` steps, and stops early if one of the conditions
@@ -90,21 +90,21 @@ public struct ResumableOperation: Sendable {
   /// The operation's destination or search progress; nil before it has started.
   public var goal: Goal? {
     switch stage {
-    case .command, .again, .time: nil
+    case .command, .savedCommand, .timeCommand: nil
     case .running(let run): .time(run.end)
     case .stepping(let last, _): .step(last)
-    case .lookingBack: .past(hindsight.last)
-    case .lookingAhead: .future(outlook?.history.step ?? 0)
-    case .tracing: .past(0)
+    case .searchingBackward: .past(backwardSearch.intervalEnd)
+    case .searchingForward: .future(forwardSearch?.history.step ?? 0)
+    case .findingPreviousChange: .past(0)
     }
   }
 
   /// Runs the operation to completion.
   public mutating func finish(
-    in history: inout History, _ tell: ([TraceEvent]) -> Void = { _ in }
+    in history: inout History, _ onEvents: ([TraceEvent]) -> Void = { _ in }
   ) throws(CommandError) {
     var steps = Int.max
-    while !(try proceed(in: &history, for: &steps, tell)) {}
+    while !(try proceed(in: &history, for: &steps, onEvents)) {}
   }
 
   /// Advances by at most `steps` steps, deducts them from `steps`, and passes their trace events to
@@ -114,54 +114,54 @@ public struct ResumableOperation: Sendable {
   /// calls.
   /// - Throws: `CommandError`, as `History.perform` does.
   public mutating func proceed(
-    in history: inout History, for steps: inout Int, _ tell: ([TraceEvent]) -> Void = { _ in }
+    in history: inout History, for steps: inout Int, _ onEvents: ([TraceEvent]) -> Void = { _ in }
   ) throws(CommandError) -> Bool {
     switch stage {
     case .command(let command):
-      if try begin(command, in: &history, tell) { return true }
-    case .again(let command):
-      if let end = history.endOfWait(command) {
+      if try begin(command, in: &history, onEvents) { return true }
+    case .savedCommand(let command):
+      if let end = history.endOfIdleRun(command) {
         history.stoppedAt = nil
-        tell(try history.performAndRecord(.wait(from: history.world.now, to: end)))
+        onEvents(try history.performAndRecord(.wait(from: history.world.now, to: end)))
         return true
       }
-      if try begin(command, in: &history, tell) { return true }
-    case .time(let command):
+      if try begin(command, in: &history, onEvents) { return true }
+    case .timeCommand(let command):
       if try begin(command, in: &history) { return true }
     default: break
     }
     switch stage {
-    case .command, .again, .time: return true
+    case .command, .savedCommand, .timeCommand: return true
     case .running(var run):
-      let isDone = try run.proceed(in: &history, for: &steps, tell)
+      let isDone = try run.proceed(in: &history, for: &steps, onEvents)
       stage = .running(run)
       return isDone
-    case .stepping(let last, var watch):
-      let isDone = try history.step(to: last, for: &steps, &watch, tell)
-      stage = .stepping(to: last, watch)
+    case .stepping(let last, var monitor):
+      let isDone = try history.step(to: last, for: &steps, &monitor, onEvents)
+      stage = .stepping(to: last, monitor)
       return isDone
-    case .lookingBack(let target):
-      guard hindsight.proceed(in: history, for: &steps) else { return false }
-      try history.goBack(to: hindsight.found, else: target)
+    case .searchingBackward(let target):
+      guard backwardSearch.proceed(in: history, for: &steps) else { return false }
+      try history.goBack(to: backwardSearch.match, else: target)
       return true
-    case .lookingAhead:
-      guard var search = outlook else { return true }
+    case .searchingForward:
+      guard var search = forwardSearch else { return true }
       // Drop the stored reference, so that mutating `search` does not copy its history.
-      outlook = nil
+      forwardSearch = nil
       guard try search.proceed(for: &steps) else {
-        outlook = search
+        forwardSearch = search
         return false
       }
       history = search.history
       return true
-    case .tracing:
-      while course.known(of: history) < history.step {
+    case .findingPreviousChange:
+      while watchHistory.lastVisitedStep(in: history) < history.step {
         guard steps > 0 else { return false }
-        course.follow(history, atMost: 1)
-        steps -= History.stride
+        watchHistory.follow(history, atMost: 1)
+        steps -= History.snapshotInterval
       }
       // Drop the initial value, which is not a change.
-      let changes = course.past(of: 0, in: history).dropLast()
+      let changes = watchHistory.pastValues(of: 0, in: history).dropLast()
       guard let last = changes.first(where: { $0.step < history.step }) else {
         throw CommandError("the watched value did not change before step \(history.step)")
       }
@@ -172,21 +172,24 @@ public struct ResumableOperation: Sendable {
 
   /// Starts a command, and returns whether it has already finished.
   private mutating func begin(
-    _ command: Command, in history: inout History, _ tell: ([TraceEvent]) -> Void
+    _ command: Command, in history: inout History, _ onEvents: ([TraceEvent]) -> Void
   ) throws(CommandError) -> Bool {
     let breakpoints = breakpoints(of: history)
     switch command {
     case .run(let duration):
       stage = .running(
         RunOperation(
-          history, until: history.world.now + duration, breakpoints, onOwnWay: isOnOwnWay))
+          history, until: history.world.now + duration, breakpoints,
+          ignoringRecordedCommands: ignoresRecordedCommands))
     case .runUntil(let condition, let limit):
       history.stoppedAt = nil
-      try history.world.resolve(condition)
+      try history.world.validate(condition)
       stage = .running(
-        RunOperation(history, until: condition, within: limit, breakpoints, onOwnWay: isOnOwnWay))
+        RunOperation(
+          history, until: condition, within: limit, breakpoints,
+          ignoringRecordedCommands: ignoresRecordedCommands))
     default:
-      tell(try history.perform(command))
+      onEvents(try history.perform(command))
       return true
     }
     history.stoppedAt = nil
@@ -195,7 +198,7 @@ public struct ResumableOperation: Sendable {
 
   /// Returns the history's breakpoints that this operation does not ignore.
   private func breakpoints(of history: History) -> [Condition] {
-    history.breakpoints.filter { !ignored.contains($0) }
+    history.breakpoints.filter { !ignoredBreakpoints.contains($0) }
   }
 
   private mutating func begin(
@@ -210,32 +213,32 @@ public struct ResumableOperation: Sendable {
     case .forward(let count):
       self = ResumableOperation(from: history, forward: count, untilOneOf: [])
     case .backFor(let duration):
-      try history.checkPast()
+      try history.checkCanGoBack()
       let now = history.world.now.microseconds
       let target = Instant(microseconds: max(0, now - duration.microseconds))
       // Go back at least one step, even if that step spans more than the requested time.
       let earliest = min(history.latestStep(notAfter: target), step - 1)
-      stage = .lookingBack(else: earliest)
-      hindsight = BackwardSearch(breakpoints(of: history), before: step, from: earliest)
+      stage = .searchingBackward(fallback: earliest)
+      backwardSearch = BackwardSearch(breakpoints(of: history), before: step, from: earliest)
     case .backUntil(let condition):
-      try history.checkPast()
-      try history.world.resolve(condition)
-      stage = .lookingBack(else: nil)
+      try history.checkCanGoBack()
+      try history.world.validate(condition)
+      stage = .searchingBackward(fallback: nil)
       // As in a forward run, stop at a breakpoint even if the condition is never found.
-      hindsight = BackwardSearch(breakpoints(of: history) + [condition], before: step)
+      backwardSearch = BackwardSearch(breakpoints(of: history) + [condition], before: step)
     case .previous(.change(let watchExpression)):
-      try history.checkPast()
+      try history.checkCanGoBack()
       try history.check(.change(watchExpression))
-      stage = .tracing
-      course = WatchHistory([watchExpression])
+      stage = .findingPreviousChange
+      watchHistory = WatchHistory([watchExpression])
     case .next(.change(let watchExpression)):
       try history.check(.change(watchExpression))
-      stage = .lookingAhead
-      outlook = ForwardSearch(forChangeOf: watchExpression, from: history)
-    case .next(let landmark):
-      if try history.findNext(landmark) { return true }
-      stage = .lookingAhead
-      outlook = ForwardSearch(for: landmark, from: history)
+      stage = .searchingForward
+      forwardSearch = ForwardSearch(forChangeOf: watchExpression, from: history)
+    case .next(let target):
+      if try history.findNext(target) { return true }
+      stage = .searchingForward
+      forwardSearch = ForwardSearch(for: target, from: history)
     default:
       try history.performAtOnce(command)
       return true
@@ -247,7 +250,7 @@ public struct ResumableOperation: Sendable {
 /// The incremental parts of long-running commands.
 extension History {
   /// Returns the end time of a `run` command during which no event is due; nil in all other cases.
-  package mutating func endOfWait(_ command: Command) -> Instant? {
+  package mutating func endOfIdleRun(_ command: Command) -> Instant? {
     guard case .run(let duration) = command, duration.microseconds > 0 else { return nil }
     let end = world.now + duration
     if let due = world.nextDue, due <= end { return nil }
@@ -255,15 +258,15 @@ extension History {
   }
 
   fileprivate mutating func step(
-    to last: Int, for steps: inout Int, _ watch: inout ConditionMonitor,
-    _ tell: ([TraceEvent]) -> Void
+    to last: Int, for steps: inout Int, _ monitor: inout ConditionMonitor,
+    _ onEvents: ([TraceEvent]) -> Void
   ) throws(CommandError) -> Bool {
     stoppedAt = nil
     while step < last, stoppedAt == nil {
       guard steps > 0 else { return false }
-      tell(step < end ? replayNextStep() : try performAndRecord(.step))
+      onEvents(step < end ? replayNextStep() : try performAndRecord(.step))
       steps -= 1
-      stoppedAt = watch.becomesTrue(in: world)
+      stoppedAt = monitor.newlyTrueCondition(in: world)
     }
     return true
   }
@@ -279,17 +282,17 @@ extension History {
   }
 
   /// Moves to the next recorded step that matches the target, and returns whether there was one.
-  fileprivate mutating func findNext(_ landmark: NavigationTarget) throws(CommandError) -> Bool {
-    try check(landmark)
-    if let known = find(landmark, in: (step + 1)..<(end + 1), isLast: false) {
-      seek(known)
+  fileprivate mutating func findNext(_ target: NavigationTarget) throws(CommandError) -> Bool {
+    try check(target)
+    if let matchingStep = find(target, in: (step + 1)..<(end + 1), isLast: false) {
+      seek(matchingStep)
       return true
     }
     // Only the user creates notes and faults, so simulating further cannot find one.
-    if landmark == .note || landmark == .fault {
+    if target == .note || target == .fault {
       throw CommandError(
         "no matching event occurs between here and step \(end)",
-        help: landmark == .note
+        help: target == .note
           ? "add a note with `note \"here\"`" : "inject a fault with a command such as `crash R2`")
     }
     return false

@@ -9,51 +9,55 @@ struct RunOperation: Sendable {
   private let lastStep: Int
   /// Whether the run ignores the commands recorded ahead of it, which then stay on their own
   /// branch.
-  private let isOnOwnWay: Bool
-  private var watch: ConditionMonitor
+  private let ignoresRecordedCommands: Bool
+  private var monitor: ConditionMonitor
   private var counts = SentMessageCounts()
 
   /// Creates the operation for a timed run, such as `run 500ms`.
   init(
-    _ history: History, until end: Instant, _ breakpoints: [Condition], onOwnWay: Bool = false
+    _ history: History, until end: Instant, _ breakpoints: [Condition],
+    ignoringRecordedCommands: Bool = false
   ) {
-    isOnOwnWay = onOwnWay
+    ignoresRecordedCommands = ignoringRecordedCommands
     self.end = end
     condition = nil
     lastStep = .max
-    watch = ConditionMonitor(breakpoints, history.world)
+    monitor = ConditionMonitor(breakpoints, history.world)
   }
 
   /// Creates the operation for `run until CONDITION`.
   init(
     _ history: History, until condition: Condition, within limit: Duration?,
-    _ breakpoints: [Condition], onOwnWay: Bool = false
+    _ breakpoints: [Condition], ignoringRecordedCommands: Bool = false
   ) {
-    isOnOwnWay = onOwnWay
-    end = history.world.now + (limit ?? World.patience)
+    ignoresRecordedCommands = ignoringRecordedCommands
+    end = history.world.now + (limit ?? World.defaultRunTimeLimit)
     self.condition = (condition, limit)
-    lastStep = limit == nil ? history.step + World.patienceInEvents : .max
-    watch = ConditionMonitor(breakpoints, history.world)
+    lastStep = limit == nil ? history.step + World.defaultRunEventLimit : .max
+    monitor = ConditionMonitor(breakpoints, history.world)
   }
 
   /// Advances by at most `steps` steps, deducts them from `steps`, and returns whether the run has
   /// finished.
   mutating func proceed(
-    in history: inout History, for steps: inout Int, _ tell: ([TraceEvent]) -> Void
+    in history: inout History, for steps: inout Int, _ onEvents: ([TraceEvent]) -> Void
   ) throws(CommandError) -> Bool {
     while condition.map({ !history.world.holds($0.0, &counts) }) ?? true {
       guard steps > 0 else { return false }
       if history.step >= lastStep { throw World.tooManyEvents }
-      guard let next = history.next(until: end, onOwnWay: isOnOwnWay) else {
+      guard
+        let next = history.nextAction(until: end, ignoringRecordedCommands: ignoresRecordedCommands)
+      else {
         if let condition {
-          throw World.timedOut(history.world.nextDue == nil, condition.limit ?? World.patience)
+          throw World.timedOut(
+            history.world.nextDue == nil, condition.limit ?? World.defaultRunTimeLimit)
         }
-        try wait(in: &history, tell)
+        try wait(in: &history, onEvents)
         return true
       }
-      tell(try history.performAndRecord(next))
+      onEvents(try history.performAndRecord(next))
       steps -= 1
-      history.stoppedAt = watch.becomesTrue(in: history.world)
+      history.stoppedAt = monitor.newlyTrueCondition(in: history.world)
       if history.stoppedAt != nil { return true }
     }
     return true
@@ -61,14 +65,14 @@ struct RunOperation: Sendable {
 
   /// Advances the clock to the end of the run, once no more events are due before then.
   private mutating func wait(
-    in history: inout History, _ tell: ([TraceEvent]) -> Void
+    in history: inout History, _ onEvents: ([TraceEvent]) -> Void
   ) throws(CommandError) {
     // The next recorded step comes after the end of this run, so a wait would only open a needless
     // branch.
-    if history.step < history.end, !isOnOwnWay { return }
+    if history.step < history.end, !ignoresRecordedCommands { return }
     if history.world.now < end {
-      tell(try history.performAndRecord(.wait(from: history.world.now, to: end)))
+      onEvents(try history.performAndRecord(.wait(from: history.world.now, to: end)))
     }
-    history.stoppedAt = watch.becomesTrue(in: history.world)
+    history.stoppedAt = monitor.newlyTrueCondition(in: history.world)
   }
 }

@@ -45,7 +45,7 @@ public indirect enum TimeCommand: Hashable, Sendable {
 
 extension TimeCommand {
   /// The maximum number of steps that a forward search takes before it gives up.
-  public static let farthest = 3_000
+  public static let forwardSearchLimit = 3_000
 
   /// Whether the command needs a history that records earlier steps, if only to return after a
   /// search.
@@ -60,7 +60,7 @@ extension TimeCommand {
 /// A text annotation attached to a step of a history.
 public struct Note: Hashable, Sendable {
   /// The maximum length of a note, in UTF-8 bytes.
-  public static let longestText = 1_000
+  public static let maxTextLength = 1_000
 
   public let step: Int
   public let text: String

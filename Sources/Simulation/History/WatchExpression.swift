@@ -59,9 +59,9 @@ extension World {
     case .executed: return .number(replica.lastExecuted.number)
     case .status: return .status(status(of: replica))
     case .phase(let n):
-      if let own = pbft(replica.id) {
-        if own.tentative?.sequence == n { return .text("tentative") }
-        if own.rollback(of: n) != nil { return .text("rolled-back") }
+      if let pbftReplica = pbft(replica.id) {
+        if pbftReplica.tentative?.sequence == n { return .text("tentative") }
+        if pbftReplica.rollback(of: n) != nil { return .text("rolled-back") }
       }
       return .milestone(
         Milestone.all(in: settings.protocol).last { hasReached($0, n, at: replica.id) })
@@ -72,6 +72,6 @@ extension World {
   private func status(of replica: ReplicaSummary) -> WatchExpression.Status {
     if isCrashed(replica.id) { return .crashed }
     if replica.isActive, pbft(replica.id)?.transfer != nil { return .catchesUp }
-    return WatchExpression.Status(rawValue: replica.role) ?? (replica.leads ? .primary : .backup)
+    return WatchExpression.Status(rawValue: replica.role) ?? (replica.isLeader ? .primary : .backup)
   }
 }

@@ -16,7 +16,7 @@ public struct WatchHistory: Sendable {
   /// The changes of each watch expression in order, over all visited steps of the branch, including
   /// those after the current one.
   private var changes: [[Change]]
-  private var trail = HistoryCursor()
+  private var cursor = HistoryCursor()
 
   public init(_ watchExpressions: [WatchExpression] = []) {
     self.watchExpressions = watchExpressions
@@ -27,7 +27,7 @@ public struct WatchHistory: Sendable {
   /// first.
   ///
   /// The last element is the initial value. Call ``follow(_:atMost:)`` first.
-  public func past(of watchExpression: Int, in history: History) -> [Change] {
+  public func pastValues(of watchExpression: Int, in history: History) -> [Change] {
     changes[watchExpression].prefix { $0.step <= history.step }.reversed()
   }
 
@@ -35,25 +35,25 @@ public struct WatchHistory: Sendable {
   /// intervals if that is given.
   ///
   /// One interval takes as long as one seek.
-  public mutating func follow(_ history: History, atMost parts: Int? = nil) {
+  public mutating func follow(_ history: History, atMost intervals: Int? = nil) {
     guard !watchExpressions.isEmpty else { return }
-    let common = trail.common(with: history)
+    let commonStep = cursor.lastCommonStep(with: history)
     for index in changes.indices {
-      while let last = changes[index].last, last.step > common { changes[index].removeLast() }
+      while let last = changes[index].last, last.step > commonStep { changes[index].removeLast() }
     }
-    if changes[0].isEmpty { look(at: history.world(at: history.start)) }
-    var trail = trail
-    trail.go(along: history, atMost: parts) { steps in
-      history.pass(steps) { look(at: $0) }
+    if changes[0].isEmpty { recordValues(in: history.world(at: history.start)) }
+    var cursor = cursor
+    cursor.advance(along: history, atMost: intervals) { steps in
+      history.visitStates(steps) { recordValues(in: $0) }
     }
-    self.trail = trail
+    self.cursor = cursor
   }
 
   /// Returns the last visited step on the history's current path, which may be after the current
   /// step.
-  public func known(of history: History) -> Int { trail.common(with: history) }
+  public func lastVisitedStep(in history: History) -> Int { cursor.lastCommonStep(with: history) }
 
-  private mutating func look(at world: World) {
+  private mutating func recordValues(in world: World) {
     for (index, watchExpression) in watchExpressions.enumerated() {
       let value = world.value(of: watchExpression)
       guard changes[index].last?.value != value else { continue }
@@ -64,7 +64,7 @@ public struct WatchHistory: Sendable {
 
 extension History {
   /// Calls `body` with the simulation's state at each step in a range of the current branch.
-  fileprivate func pass(_ steps: ClosedRange<Int>, _ body: (World) -> Void) {
+  fileprivate func visitStates(_ steps: ClosedRange<Int>, _ body: (World) -> Void) {
     if steps == step...step {
       body(world)
       return
@@ -76,24 +76,24 @@ extension History {
 
   mutating func watch(_ watchExpression: WatchExpression) throws(CommandError) {
     try world.check(watchExpression)
-    guard !watched.contains(watchExpression) else { return }
-    guard watched.count < Self.mostWatched else {
+    guard !watchExpressions.contains(watchExpression) else { return }
+    guard watchExpressions.count < Self.maxWatchExpressions else {
       throw CommandError(
-        "you cannot watch more than \(watched.count) values",
+        "you cannot watch more than \(watchExpressions.count) values",
         help: "use `watch off` to clear the list")
     }
-    watched.append(watchExpression)
+    watchExpressions.append(watchExpression)
   }
 
   mutating func stopWatching(_ watchExpression: WatchExpression?) throws(CommandError) {
     guard let watchExpression else {
-      watched = []
+      watchExpressions = []
       return
     }
-    guard let index = watched.firstIndex(of: watchExpression) else {
+    guard let index = watchExpressions.firstIndex(of: watchExpression) else {
       throw CommandError(
         "this value is not being watched", help: "`watch off` stops watching everything")
     }
-    watched.remove(at: index)
+    watchExpressions.remove(at: index)
   }
 }

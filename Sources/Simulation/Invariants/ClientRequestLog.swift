@@ -6,7 +6,7 @@ struct ClientRequestLog: Sendable {
   struct Entry: Equatable, Sendable {
     let request: Request
     /// Whether the client really sent the request; false for a forged request.
-    var isAsked: Bool
+    var wasSentByClient: Bool
     /// The sequence number at which the request was executed; zero if it has not been executed.
     var sequence = SequenceNumber.zero
     /// The request's position within its batch.
@@ -18,12 +18,12 @@ struct ClientRequestLog: Sendable {
 
   private(set) var entries = ChunkedList<Entry>()
   /// The positions in `entries`, indexed by request timestamp.
-  private var places = PositionIndex()
+  private var positionIndex = PositionIndex()
   /// Whether a request was executed at two positions, with two results, or without the client
   /// having sent it.
-  private(set) var isIrregular = false
+  private(set) var hasAnomaly = false
   /// The highest timestamp whose entries may have been discarded.
-  private(set) var forgotten = Timestamp(0)
+  private(set) var discardedUpTo = Timestamp(0)
   /// Whether requests with equal digests are the same, whatever their authenticators.
   private let comparesDigests: Bool
 
@@ -31,18 +31,18 @@ struct ClientRequestLog: Sendable {
 
   /// Whether two requests are copies of the same client request.
   @inline(__always)
-  func areSame(_ one: Request, _ other: Request) -> Bool {
-    comparesDigests ? one.digest == other.digest : one == other
+  func areSame(_ lhs: Request, _ rhs: Request) -> Bool {
+    comparesDigests ? lhs.digest == rhs.digest : lhs == rhs
   }
 
   /// Records that the client has sent a request.
-  mutating func asked(_ request: Request) {
-    append(Entry(request: request, isAsked: true))
+  mutating func recordRequest(_ request: Request) {
+    append(Entry(request: request, wasSentByClient: true))
   }
 
   private mutating func append(_ entry: Entry) {
     entries.append(entry)
-    places.append { Self.key(entries[$0].request.timestamp) }
+    positionIndex.append { Self.key(entries[$0].request.timestamp) }
   }
 
   /// Returns a timestamp's hash key.
@@ -53,10 +53,10 @@ struct ClientRequestLog: Sendable {
   }
 
   /// Returns the positions of the entries with this timestamp, in order.
-  func places(of timestamp: Timestamp) -> [Int] {
+  func positions(of timestamp: Timestamp) -> [Int] {
     var found: [Int] = []
-    _ = places.first(Self.key(timestamp)) { place in
-      if entries[place].request.timestamp == timestamp { found.append(place) }
+    _ = positionIndex.first(Self.key(timestamp)) { position in
+      if entries[position].request.timestamp == timestamp { found.append(position) }
       return false
     }
     return found
@@ -64,33 +64,36 @@ struct ClientRequestLog: Sendable {
 
   /// Records that a replica executed a request, and returns the entry's position; nil if the
   /// request's entries have been discarded.
-  mutating func executed(
-    _ request: Request, _ sequence: SequenceNumber, _ index: Int, _ result: String, _ bit: UInt16
+  mutating func recordExecution(
+    _ request: Request, _ sequence: SequenceNumber, _ index: Int, _ result: String,
+    _ replicaBit: UInt16
   ) -> Int? {
-    var free: Int?
-    var isAsked = false
-    let known = places.first(Self.key(request.timestamp)) { place in
-      guard areSame(entries[place].request, request) else { return false }
-      isAsked = isAsked || entries[place].isAsked
-      if free == nil, entries[place].sequence == .zero { free = place }
-      return entries[place].sequence == sequence && entries[place].index == index
-        && entries[place].result == result
+    var unexecutedPosition: Int?
+    var wasSentByClient = false
+    let matchingPosition = positionIndex.first(Self.key(request.timestamp)) { position in
+      guard areSame(entries[position].request, request) else { return false }
+      wasSentByClient = wasSentByClient || entries[position].wasSentByClient
+      if unexecutedPosition == nil, entries[position].sequence == .zero {
+        unexecutedPosition = position
+      }
+      return entries[position].sequence == sequence && entries[position].index == index
+        && entries[position].result == result
     }
-    if let known {
-      entries[known].replicas |= bit
-      return known
+    if let matchingPosition {
+      entries[matchingPosition].replicas |= replicaBit
+      return matchingPosition
     }
-    guard request.timestamp > forgotten else { return nil }
-    if free == nil {
-      append(Entry(request: request, isAsked: isAsked))
-      isIrregular = true
+    guard request.timestamp > discardedUpTo else { return nil }
+    if unexecutedPosition == nil {
+      append(Entry(request: request, wasSentByClient: wasSentByClient))
+      hasAnomaly = true
     }
-    let found = free ?? entries.count - 1
-    entries[found].sequence = sequence
-    entries[found].index = index
-    entries[found].result = result
-    entries[found].replicas = bit
-    return found
+    let entryPosition = unexecutedPosition ?? entries.count - 1
+    entries[entryPosition].sequence = sequence
+    entries[entryPosition].index = index
+    entries[entryPosition].result = result
+    entries[entryPosition].replicas = replicaBit
+    return entryPosition
   }
 
   /// Discards the entries up to the last one executed at or below sequence number n, provided that
@@ -100,17 +103,17 @@ struct ClientRequestLog: Sendable {
       let last = entries.lastIndex(where: { $0.sequence > .zero && $0.sequence.number <= n }),
       last >= 32
     else { return }
-    for entry in entries[...last] { forgotten = max(forgotten, entry.request.timestamp) }
-    let kept = entries[(last + 1)...]
-    (entries, places) = (ChunkedList(), PositionIndex())
-    for entry in kept { append(entry) }
+    for entry in entries[...last] { discardedUpTo = max(discardedUpTo, entry.request.timestamp) }
+    let remainingEntries = entries[(last + 1)...]
+    (entries, positionIndex) = (ChunkedList(), PositionIndex())
+    for entry in remainingEntries { append(entry) }
   }
 }
 
 extension ClientRequestLog: Equatable {
   /// Compares two logs, ignoring the position index, which is derived from the entries.
-  static func == (one: ClientRequestLog, other: ClientRequestLog) -> Bool {
-    one.entries == other.entries && one.isIrregular == other.isIrregular
-      && one.forgotten == other.forgotten
+  static func == (lhs: ClientRequestLog, rhs: ClientRequestLog) -> Bool {
+    lhs.entries == rhs.entries && lhs.hasAnomaly == rhs.hasAnomaly
+      && lhs.discardedUpTo == rhs.discardedUpTo
   }
 }

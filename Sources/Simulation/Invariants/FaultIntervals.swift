@@ -16,7 +16,7 @@ struct FaultIntervals: Equatable, Sendable {
   /// The periods during which each replica was down.
   private var crashes: [[Interval]]
   /// A bit mask of the replicas that have ever been Byzantine.
-  private(set) var mask: UInt16 = 0
+  private(set) var byzantineMask: UInt16 = 0
 
   init(replicas count: Int) {
     misbehavingSince = Array(repeating: nil, count: count)
@@ -44,9 +44,9 @@ struct FaultIntervals: Equatable, Sendable {
   }
 
   /// Records the time at which a replica first becomes Byzantine.
-  mutating func begin(_ replica: ReplicaID, at now: Instant) {
+  mutating func markByzantine(_ replica: ReplicaID, at now: Instant) {
     guard misbehavingSince[replica.index] == nil else { return }
     misbehavingSince[replica.index] = now
-    mask |= 1 << UInt16(replica.index)
+    byzantineMask |= 1 << UInt16(replica.index)
   }
 }

@@ -64,7 +64,7 @@ public enum Invariant: UInt8, Hashable, Sendable, CaseIterable {
   }
 
   /// Whether the invariant applies to any replicated service, regardless of the protocol.
-  public var isOfService: Bool {
+  public var isProtocolIndependent: Bool {
     switch self {
     case .agreement, .oneResult, .exactlyOnce, .onlyRequested, .checkpointsEqual, .clientAgrees,
       .linearizable:
@@ -76,7 +76,7 @@ public enum Invariant: UInt8, Hashable, Sendable, CaseIterable {
   }
 
   /// Whether the invariant is checked under a protocol; nil stands for a custom protocol.
-  public func isOf(_ protocol: ReplicationProtocol?) -> Bool {
+  public func applies(to protocol: ReplicationProtocol?) -> Bool {
     switch self {
     case .agreement, .oneResult, .exactlyOnce, .onlyRequested, .clientAgrees: true
     // A custom protocol may take checkpoints.
@@ -101,14 +101,14 @@ public enum Invariant: UInt8, Hashable, Sendable, CaseIterable {
   }
 
   /// A short title for display.
-  public var title: String { entry.title }
+  public var title: String { documentation.title }
   /// The section of the paper that states the invariant.
   public var section: String { source.short }
-  package var source: Citation { entry.source }
+  package var source: Citation { documentation.source }
   /// A one-sentence statement of the invariant.
-  public var sentence: String { entry.sentence }
+  public var statement: String { documentation.sentence }
 
-  private var entry: (title: String, source: Citation, sentence: String) {
+  private var documentation: (title: String, source: Citation, sentence: String) {
     switch self {
     case .preparedUnique:
       (

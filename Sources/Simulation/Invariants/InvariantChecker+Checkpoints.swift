@@ -6,13 +6,13 @@ internal import PBFT
 extension InvariantChecker {
   /// Whether 2f + 1 different replicas have signed the checkpoint (§4.3).
   func isProven(_ proof: StableProof) -> Bool {
-    let members = history.members(at: proof.sequence)
+    let members = memberHistory.members(at: proof.sequence)
     var signers = ReplicaSet()
-    for one in proof.checkpoints
-    where one.sequence == proof.sequence && one.digest == proof.digest
-      && members.contains(one.replica) && one.isOfAuthor
+    for checkpoint in proof.checkpoints
+    where checkpoint.sequence == proof.sequence && checkpoint.digest == proof.digest
+      && members.contains(checkpoint.replica) && checkpoint.isFromClaimedSender
     {
-      signers.insert(one.replica)
+      signers.insert(checkpoint.replica)
     }
     return members.isQuorum(signers)
   }
@@ -24,13 +24,13 @@ extension InvariantChecker {
   /// it.
   func claimedCheckpoint(in newView: NewView, upTo chosen: SequenceNumber) -> SequenceNumber {
     let records: SequenceTable<ServiceRecord> = service.executionRecords
-    var latest: SequenceNumber = history.members(of: newView.view).since
+    var latest: SequenceNumber = memberHistory.members(of: newView.view).since
     for entry in newView.viewChanges.flatMap({ $0.claims?.checkpoints ?? [] })
     where entry.sequence > latest && entry.sequence <= chosen {
-      let taken: [ServiceRecord.Report] =
+      let reports: [ServiceRecord.Report] =
         records.record(of: entry.sequence.number)?.checkpoints ?? []
-      if entry.sequence.number <= records.forgotten
-        || taken.contains(where: { $0.digest == entry.digest })
+      if entry.sequence.number <= records.discardedUpTo
+        || reports.contains(where: { $0.digest == entry.digest })
       {
         latest = entry.sequence
       }
@@ -41,42 +41,47 @@ extension InvariantChecker {
   /// Checks that f + 1 correct replicas took the checkpoint that a replica declares stable.
   ///
   /// Otherwise there may be no replica to fetch its state from (§4.3).
-  mutating func stable(_ proof: StableProof, at replica: ReplicaID) -> [Violation] {
+  mutating func checkStableCheckpoint(_ proof: StableProof, at replica: ReplicaID) -> [Violation] {
     guard !isFaulty(replica), let digest = proof.digest else { return [] }
     let n = proof.sequence
-    if isProven(proof) { lows[replica.index] = max(lows[replica.index], n) }
-    guard n.number > service.executionRecords.forgotten else { return [] }
-    let taken = service.executionRecords.record(of: n.number)?.checkpoints.first {
+    if isProven(proof) { lowWatermarks[replica.index] = max(lowWatermarks[replica.index], n) }
+    guard n.number > service.executionRecords.discardedUpTo else { return [] }
+    let matchingReport = service.executionRecords.record(of: n.number)?.checkpoints.first {
       $0.digest == digest
     }
-    let holders = (taken?.replicas ?? 0) & ~faulty
-    guard !history.members(at: n).hasCorrect(ReplicaSet(mask: holders)) else { return [] }
-    var found: [Violation] = []
+    let holders = (matchingReport?.replicas ?? 0) & ~faultyMask
+    guard !memberHistory.members(at: n).includesCorrectReplica(ReplicaSet(mask: holders)) else {
+      return []
+    }
+    var violations: [Violation] = []
     report(
       Violation(
         .stableHeld, n, View(0),
         [.init(replica, digest)]
-          + replicas(holders).filter { $0 != replica }.map { .init($0, digest) }), &found)
-    return found
+          + replicas(holders).filter { $0 != replica }.map { .init($0, digest) }), &violations)
+    return violations
   }
 
   /// Whether n is at most the replica's high watermark H and, if `discardsLog` is true, above its
   /// low watermark h.
   @inline(__always)
-  func isInWindow(_ n: SequenceNumber, of replica: ReplicaID, discards: Bool) -> Bool {
-    n <= lows[replica.index] + settings.logSize && (n > lows[replica.index] || !discards)
+  func isInWindow(_ n: SequenceNumber, of replica: ReplicaID, discardsLog: Bool) -> Bool {
+    n <= lowWatermarks[replica.index] + settings.logSize
+      && (n > lowWatermarks[replica.index] || !discardsLog)
   }
 
   /// Checks that a sequence number that a replica has accepted or executed is within its watermarks
   /// (§4.2, §4.3).
-  mutating func uses(
-    _ n: SequenceNumber, _ view: View, _ replica: ReplicaID, discards: Bool
+  mutating func checkWatermarks(
+    _ n: SequenceNumber, _ view: View, _ replica: ReplicaID, discardsLog: Bool
   ) -> [Violation] {
-    guard !isInWindow(n, of: replica, discards: discards), !isFaulty(replica) else { return [] }
-    let low: SequenceNumber = lows[replica.index]
+    guard !isInWindow(n, of: replica, discardsLog: discardsLog), !isFaulty(replica) else {
+      return []
+    }
+    let low: SequenceNumber = lowWatermarks[replica.index]
     let window = Violation.Window(low: low, high: low + settings.logSize)
-    var found: [Violation] = []
-    report(Violation(.withinWindow, n, view, [.init(replica, nil)], window: window), &found)
-    return found
+    var violations: [Violation] = []
+    report(Violation(.withinWindow, n, view, [.init(replica, nil)], window: window), &violations)
+    return violations
   }
 }

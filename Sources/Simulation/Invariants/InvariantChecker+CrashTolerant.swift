@@ -15,84 +15,91 @@ extension InvariantChecker {
 
   /// Records that a replica has logged (VR) or accepted (Multi-Paxos) a value, and returns any
   /// violations.
-  mutating func holds(
+  mutating func recordLogEntry(
     _ digest: Digest, at n: SequenceNumber, in view: View, _ replica: ReplicaID, _ phase: Phase
   ) -> [Violation] {
     let bit = UInt16(1) << UInt16(replica.index)
-    guard let place = phaseRecords.place(of: n.number) else { return [] }
-    let (own, others) = phaseRecords[place].reach(phase, view, digest, bit)
-    guard faulty & bit == 0, !others.isEmpty else { return [] }
-    var found: [Violation] = []
+    guard let position = phaseRecords.position(of: n.number) else { return [] }
+    let (agreement, others) = phaseRecords[position].recordPhase(phase, view, digest, bit)
+    guard faultyMask & bit == 0, !others.isEmpty else { return [] }
+    var violations: [Violation] = []
     for other in others {
       guard other.digest != digest,
-        let witness = replicas(other.reached.prePrepared & ~faulty).first
+        let witness = replicas(other.reached.prePrepared & ~faultyMask).first
       else { continue }
       let witnesses = [Violation.Witness(replica, digest), .init(witness, other.digest)]
-      if other.view == view { report(Violation(.heldOnce, n, view, witnesses), &found) }
+      if other.view == view { report(Violation(.heldOnce, n, view, witnesses), &violations) }
       // In Multi-Paxos a quorum of acceptances decides a value; in VR the first execution does.
       guard settings.protocol.decidesOnAcceptance else { continue }
-      let (earlier, later) = own.view < other.view ? (own, other) : (other, own)
-      if earlier.view < later.view, isHeldWidely(earlier) {
-        report(Violation(.decidedSurvives, n, later.view, witnesses), &found)
+      let (earlier, later) = agreement.view < other.view ? (agreement, other) : (other, agreement)
+      if earlier.view < later.view, isHeldByQuorum(earlier) {
+        report(Violation(.decidedSurvives, n, later.view, witnesses), &violations)
       }
     }
-    return found
+    return violations
   }
 
   /// Whether a quorum of correct replicas holds the value, so that every other quorum includes a
   /// holder.
-  private func isHeldWidely(_ agreement: VoteRecord.Agreement) -> Bool {
-    (agreement.reached.prePrepared & ~faulty).nonzeroBitCount >= settings.cluster.quorum
+  private func isHeldByQuorum(_ agreement: VoteRecord.Agreement) -> Bool {
+    (agreement.reached.prePrepared & ~faultyMask).nonzeroBitCount >= settings.cluster.quorum
   }
 
   /// Records that a replica considers a value decided, and returns any violations.
-  mutating func decides(
+  mutating func recordDecision(
     _ digest: Digest, at n: SequenceNumber, in view: View, _ replica: ReplicaID, _ phase: Phase
   ) -> [Violation] {
     let bit = UInt16(1) << UInt16(replica.index)
-    guard let place = phaseRecords.place(of: n.number) else { return [] }
-    let (own, others) = phaseRecords[place].reach(phase, view, digest, bit)
-    guard faulty & bit == 0 else { return [] }
-    var found: [Violation] = []
-    let all = [own] + others.filter { $0.digest == digest }
-    if !all.contains(where: isHeldWidely) {
-      let holders = own.reached.prePrepared & ~faulty & ~bit
+    guard let position = phaseRecords.position(of: n.number) else { return [] }
+    let (agreement, others) = phaseRecords[position].recordPhase(phase, view, digest, bit)
+    guard faultyMask & bit == 0 else { return [] }
+    var violations: [Violation] = []
+    let matchingAgreements = [agreement] + others.filter { $0.digest == digest }
+    if !matchingAgreements.contains(where: isHeldByQuorum) {
+      let holders = agreement.reached.prePrepared & ~faultyMask & ~bit
       report(
         Violation(
           .decidedMeansHeld, n, view,
-          [.init(replica, digest)] + replicas(holders).map { .init($0, digest) }), &found)
+          [.init(replica, digest)] + replicas(holders).map { .init($0, digest) }), &violations)
     }
     // Views may start out of order, so check the decision only against the logs of higher views.
-    for later in begun where later.view > view { check(digest, at: n, replica, in: later, &found) }
-    return found
+    for laterView in viewStarts where laterView.view > view {
+      check(digest, at: n, replica, in: laterView, &violations)
+    }
+    return violations
   }
 
   /// Records the log with which a primary starts a view, and checks that it keeps all earlier
   /// decisions.
-  mutating func begins(_ view: View, with log: [Digest], _ primary: ReplicaID) -> [Violation] {
-    let new = ViewStart(view: view, primary: primary, log: log)
-    guard !isFaulty(primary), !begun.contains(new) else { return [] }
-    begun.append(new)
-    var found: [Violation] = []
-    for n in phaseRecords.numbers(above: 0) {
+  mutating func recordViewStart(_ view: View, with log: [Digest], _ primary: ReplicaID)
+    -> [Violation]
+  {
+    let viewStart = ViewStart(view: view, primary: primary, log: log)
+    guard !isFaulty(primary), !viewStarts.contains(viewStart) else { return [] }
+    viewStarts.append(viewStart)
+    var violations: [Violation] = []
+    for n in phaseRecords.sequenceNumbers(above: 0) {
       for agreement in phaseRecords.record(of: n)?.agreements ?? [] where agreement.view < view {
-        guard let witness = replicas(agreement.reached.committed & ~faulty).first else { continue }
-        check(agreement.digest, at: SequenceNumber(n), witness, in: new, &found)
+        guard let witness = replicas(agreement.reached.committed & ~faultyMask).first else {
+          continue
+        }
+        check(agreement.digest, at: SequenceNumber(n), witness, in: viewStart, &violations)
       }
     }
-    return found
+    return violations
   }
 
   private mutating func check(
-    _ digest: Digest, at n: SequenceNumber, _ witness: ReplicaID, in later: ViewStart,
-    _ found: inout [Violation]
+    _ digest: Digest, at n: SequenceNumber, _ witness: ReplicaID, in laterView: ViewStart,
+    _ violations: inout [Violation]
   ) {
-    let held = n.number <= later.log.count ? later.log[n.number - 1] : nil
-    guard held != digest else { return }
+    let loggedDigest = n.number <= laterView.log.count ? laterView.log[n.number - 1] : nil
+    guard loggedDigest != digest else { return }
     report(
       Violation(
-        .decidedSurvives, n, later.view, [.init(witness, digest), .init(later.primary, held)]),
-      &found)
+        .decidedSurvives, n, laterView.view,
+        [.init(witness, digest), .init(laterView.primary, loggedDigest)]),
+      &violations)
   }
 }
 
@@ -100,26 +107,28 @@ extension World {
   mutating func checkCrashTolerantInvariants(
     _ observation: PBFT.Observation, of replica: ReplicaID, _ traceEvents: inout [TraceEvent]
   ) {
-    func report(_ found: [Violation]) {
-      reportViolations(found, at: .replica(replica), &traceEvents)
+    func report(_ violations: [Violation]) {
+      reportViolations(violations, at: .replica(replica), &traceEvents)
     }
     switch observation {
     case .phase(let phase, let view, let n, let digest, _):
       switch phase {
       case .logged, .accepted:
-        report(invariantChecker.holds(digest, at: n, in: view, replica, phase))
+        report(invariantChecker.recordLogEntry(digest, at: n, in: view, replica, phase))
       case .committed, .chosen:
-        report(invariantChecker.decides(digest, at: n, in: view, replica, phase))
+        report(invariantChecker.recordDecision(digest, at: n, in: view, replica, phase))
       default: break
       }
     case .view(let view, active: true, _):
       // The replica's whole log now counts as logged in this view.
-      guard let own = viewstamped(replica), own.view == view else { return }
-      let log: [Digest] = own.log.map(\.digest)
+      guard let vrReplica = viewstamped(replica), vrReplica.view == view else { return }
+      let log: [Digest] = vrReplica.log.map(\.digest)
       for (n, digest) in zip(1..., log) {
-        report(invariantChecker.holds(digest, at: SequenceNumber(n), in: view, replica, .logged))
+        report(
+          invariantChecker.recordLogEntry(digest, at: SequenceNumber(n), in: view, replica, .logged)
+        )
       }
-      if own.isPrimary { report(invariantChecker.begins(view, with: log, replica)) }
+      if vrReplica.isPrimary { report(invariantChecker.recordViewStart(view, with: log, replica)) }
     default: break
     }
   }

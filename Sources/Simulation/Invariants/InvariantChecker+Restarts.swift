@@ -40,10 +40,14 @@ struct PreCrashStatements: Equatable, Sendable {
     view = max(view, replica.view)
     votes.removeAll { $0.view < view || $0.sequence <= replica.low }
     prepared.removeAll { $0.sequence <= replica.low }
-    if let own = replica.newView, own.replica == replica.id { newView = own }
+    if let sentNewView = replica.newView, sentNewView.replica == replica.id {
+      newView = sentNewView
+    }
     checkpoints.removeAll { $0.sequence < replica.low }
-    for own in replica.ownCheckpoints.map(\.message)
-    where !checkpoints.contains(where: { $0.sequence == own.sequence }) { checkpoints.append(own) }
+    for checkpoint in replica.ownCheckpoints.map(\.message)
+    where !checkpoints.contains(where: { $0.sequence == checkpoint.sequence }) {
+      checkpoints.append(checkpoint)
+    }
     for entry in replica.state.replies.all {
       let (client, last) = (entry.client, entry.entry)
       if last.timestamp > replies[client]?.timestamp ?? Timestamp(0) { replies[client] = last }
@@ -55,13 +59,13 @@ struct PreCrashStatements: Equatable, Sendable {
       prePrepared.removeAll { $0.sequence <= replica.low }
       prePrepared += replica.claims.prePrepared.filter { !prePrepared.contains($0) }
       keepsLastDigestOnly = rulesOff.contains(.prePreparedSet)
-      claimWindow = replica.settings.isWindowOpen ? .max : replica.settings.logSize
+      claimWindow = replica.settings.ignoresHighWatermark ? .max : replica.settings.logSize
     }
     for slot in replica.log.slots {
-      let own = Self.votes(of: replica.id, in: slot)
-      if !rulesOff.contains(.onePrePrepare) { votes += own }
+      let ownVotes = Self.votes(of: replica.id, in: slot)
+      if !rulesOff.contains(.onePrePrepare) { votes += ownVotes }
       if rulesOff.contains(.proofsInViewChange) { continue }
-      prepared += own.filter { $0.kind == .commit }
+      prepared += ownVotes.filter { $0.kind == .commit }
       if let proof = slot.certificate {
         prepared.append(SentVote(kind: .commit, proof.view, proof.sequence, proof.digest))
       }
@@ -70,14 +74,15 @@ struct PreCrashStatements: Equatable, Sendable {
 
   private static func votes(of replica: ReplicaID, in slot: Slot) -> [SentVote] {
     var votes: [SentVote] = []
-    if let own = slot.prePrepare, own.replica == replica {
-      votes.append(SentVote(kind: .prePrepare, own.view, own.sequence, own.digest))
+    if let prePrepare = slot.prePrepare, prePrepare.replica == replica {
+      votes.append(
+        SentVote(kind: .prePrepare, prePrepare.view, prePrepare.sequence, prePrepare.digest))
     }
-    for own in slot.prepares where own.replica == replica {
-      votes.append(SentVote(kind: .prepare, own.view, own.sequence, own.digest))
+    for prepare in slot.prepares where prepare.replica == replica {
+      votes.append(SentVote(kind: .prepare, prepare.view, prepare.sequence, prepare.digest))
     }
-    for own in slot.commits where own.replica == replica {
-      votes.append(SentVote(kind: .commit, own.view, own.sequence, own.digest))
+    for commit in slot.commits where commit.replica == replica {
+      votes.append(SentVote(kind: .commit, commit.view, commit.sequence, commit.digest))
     }
     return votes
   }
@@ -87,109 +92,122 @@ struct PreCrashStatements: Equatable, Sendable {
   func violation(by message: Message, of replica: ReplicaID) -> Violation? {
     guard message.author == .replica(replica) else { return nil }
     switch message {
-    case .prePrepare(let own, _):
-      return violation(by: SentVote(kind: .prePrepare, own.view, own.sequence, own.digest), replica)
-    case .prepare(let own):
-      return violation(by: SentVote(kind: .prepare, own.view, own.sequence, own.digest), replica)
-    case .commit(let own):
-      return violation(by: SentVote(kind: .commit, own.view, own.sequence, own.digest), replica)
-    case .viewChange(let own): return violation(by: own)
-    case .newView(let own):
+    case .prePrepare(let prePrepare, _):
+      return violation(
+        by: SentVote(kind: .prePrepare, prePrepare.view, prePrepare.sequence, prePrepare.digest),
+        replica)
+    case .prepare(let prepare):
+      return violation(
+        by: SentVote(kind: .prepare, prepare.view, prepare.sequence, prepare.digest), replica)
+    case .commit(let commit):
+      return violation(
+        by: SentVote(kind: .commit, commit.view, commit.sequence, commit.digest), replica)
+    case .viewChange(let viewChange): return violation(by: viewChange)
+    case .newView(let sentNewView):
       // A primary sends only one NEW-VIEW per view, so that all replicas start with the same O
       // (§4.4).
-      guard let then = newView, then.view == own.view, then != own else { return nil }
-      let n = Self.firstDifference(then.prePrepares, own.prePrepares) ?? .zero
+      guard let earlier = newView, earlier.view == sentNewView.view, earlier != sentNewView else {
+        return nil
+      }
+      let n = Self.firstDifference(earlier.prePrepares, sentNewView.prePrepares) ?? .zero
       func digest(_ newView: NewView) -> Digest? {
         newView.prePrepares.first { $0.sequence == n }?.digest
       }
       return Violation(
-        .restartConsistent, n, own.view,
-        [.init(replica, digest(then)), .init(replica, digest(own))], statement: .newView)
-    case .checkpoint(let own):
-      guard let then = checkpoints.first(where: { $0.sequence == own.sequence }),
-        then.digest != own.digest
+        .restartConsistent, n, sentNewView.view,
+        [.init(replica, digest(earlier)), .init(replica, digest(sentNewView))], statement: .newView)
+    case .checkpoint(let checkpoint):
+      guard let earlier = checkpoints.first(where: { $0.sequence == checkpoint.sequence }),
+        earlier.digest != checkpoint.digest
       else { return nil }
       return Violation(
-        .restartConsistent, own.sequence, View(0),
-        [.init(replica, then.digest), .init(replica, own.digest)], statement: .checkpoint)
-    case .reply(let own):
+        .restartConsistent, checkpoint.sequence, View(0),
+        [.init(replica, earlier.digest), .init(replica, checkpoint.digest)], statement: .checkpoint)
+    case .reply(let reply):
       // Replicas are deterministic: a request has one result (§4).
-      guard own.kind == .committed, let then = replies[own.client], then.timestamp == own.timestamp,
-        (own.isDigest ? Reply.digest(of: then.result) : then.result) != own.result
+      guard reply.kind == .committed, let earlier = replies[reply.client],
+        earlier.timestamp == reply.timestamp,
+        (reply.isDigest ? Reply.digest(of: earlier.result) : earlier.result) != reply.result
       else { return nil }
       return Violation(
-        .restartConsistent, .zero, own.view,
-        [.init(replica, nil, result: then.result), .init(replica, nil, result: own.result)],
-        request: RequestName(own.client, own.timestamp), statement: .reply)
+        .restartConsistent, .zero, reply.view,
+        [.init(replica, nil, result: earlier.result), .init(replica, nil, result: reply.result)],
+        request: RequestName(reply.client, reply.timestamp), statement: .reply)
     default: return nil
     }
   }
 
   private static func firstDifference(
-    _ one: [PrePrepare], _ other: [PrePrepare]
+    _ lhs: [PrePrepare], _ rhs: [PrePrepare]
   ) -> SequenceNumber? {
-    func lacks(_ proposals: [PrePrepare], _ own: PrePrepare) -> Bool {
-      !proposals.contains { $0.sequence == own.sequence && $0.digest == own.digest }
+    func lacks(_ proposals: [PrePrepare], _ prePrepare: PrePrepare) -> Bool {
+      !proposals.contains { $0.sequence == prePrepare.sequence && $0.digest == prePrepare.digest }
     }
-    return (one.filter { lacks(other, $0) } + other.filter { lacks(one, $0) }).map(\.sequence).min()
+    return (lhs.filter { lacks(rhs, $0) } + rhs.filter { lacks(lhs, $0) }).map(\.sequence).min()
   }
 
-  private func violation(by own: ViewChange) -> Violation? {
-    func contradicted(
-      _ view: View, _ n: SequenceNumber, _ then: Digest?, _ now: Digest?
+  private func violation(by viewChange: ViewChange) -> Violation? {
+    func makeViolation(
+      _ view: View, _ n: SequenceNumber, _ earlier: Digest?, _ current: Digest?
     ) -> Violation {
-      Violation(.restartConsistent, n, view, [.init(own.replica, then), .init(own.replica, now)])
+      Violation(
+        .restartConsistent, n, view,
+        [.init(viewChange.replica, earlier), .init(viewChange.replica, current)])
     }
     // A replica must never return to an earlier view.
-    if own.view < view { return contradicted(view, own.low, nil, nil) }
+    if viewChange.view < view { return makeViolation(view, viewChange.low, nil, nil) }
     // P must hold every request above the stable checkpoint for which the replica sent a COMMIT
     // (§4.4). Requests of earlier epochs are exempt, being either decided or abandoned.
     let reported: [Claims.Entry] =
-      own.claims?.prepared ?? own.prepared.map { Claims.Entry($0.sequence, $0.digest, in: $0.view) }
+      viewChange.claims?.prepared
+      ?? viewChange.prepared.map { Claims.Entry($0.sequence, $0.digest, in: $0.view) }
     for vote in prepared
-    where vote.sequence > own.low && vote.view < own.view
-      && vote.view.epoch == own.view.epoch
+    where vote.sequence > viewChange.low && vote.view < viewChange.view
+      && vote.view.epoch == viewChange.view.epoch
     {
       let proof = reported.first { $0.sequence == vote.sequence }
       if proof == nil || proof.map({ $0.view < vote.view }) == true {
-        return contradicted(vote.view, vote.sequence, vote.digest, proof?.digest)
+        return makeViolation(vote.view, vote.sequence, vote.digest, proof?.digest)
       }
     }
-    return omissionFromQ(in: own)
+    return omissionFromQ(in: viewChange)
   }
 
   /// Returns a violation if Q omits a digest that the replica had pre-prepared (TOCS 2002, §4.5).
-  private func omissionFromQ(in own: ViewChange) -> Violation? {
-    guard let claims = own.claims else { return nil }
-    for then in prePrepared
-    where then.sequence > own.low && then.view < own.view && then.view.epoch == own.view.epoch {
+  private func omissionFromQ(in viewChange: ViewChange) -> Violation? {
+    guard let claims = viewChange.claims else { return nil }
+    for earlier in prePrepared
+    where earlier.sequence > viewChange.low && earlier.view < viewChange.view
+      && earlier.view.epoch == viewChange.view.epoch
+    {
       // Skip entries above this VIEW-CHANGE's window. They arise because the disk also stores a
       // NEW-VIEW's proposals above H, and a resent VIEW-CHANGE keeps its old h.
-      guard then.sequence <= own.low + claimWindow else { continue }
-      let now: [Claims.Entry] = claims.prePrepared.filter { $0.sequence == then.sequence }
-      guard now.isEmpty || !keepsLastDigestOnly,
-        !now.contains(where: { $0.digest == then.digest && $0.view >= then.view })
+      guard earlier.sequence <= viewChange.low + claimWindow else { continue }
+      let current: [Claims.Entry] = claims.prePrepared.filter { $0.sequence == earlier.sequence }
+      guard current.isEmpty || !keepsLastDigestOnly,
+        !current.contains(where: { $0.digest == earlier.digest && $0.view >= earlier.view })
       else { continue }
       return Violation(
-        .restartConsistent, then.sequence, then.view,
-        [.init(own.replica, then.digest), .init(own.replica, nil)], statement: .viewChange)
+        .restartConsistent, earlier.sequence, earlier.view,
+        [.init(viewChange.replica, earlier.digest), .init(viewChange.replica, nil)],
+        statement: .viewChange)
     }
     return nil
   }
 
   private func violation(by vote: SentVote, _ replica: ReplicaID) -> Violation? {
-    func contradicted(_ then: Digest?) -> Violation {
+    func makeViolation(_ earlier: Digest?) -> Violation {
       Violation(
         .restartConsistent, vote.sequence, vote.view,
-        [.init(replica, then), .init(replica, vote.digest)])
+        [.init(replica, earlier), .init(replica, vote.digest)])
     }
     // A replica must not vote in a view that it has left.
-    if vote.view < view { return contradicted(nil) }
-    let other = votes.first {
+    if vote.view < view { return makeViolation(nil) }
+    let conflictingVote = votes.first {
       $0.kind == vote.kind && $0.view == vote.view && $0.sequence == vote.sequence
         && $0.digest != vote.digest
     }
-    return other.map { contradicted($0.digest) }
+    return conflictingVote.map { makeViolation($0.digest) }
   }
 }
 
@@ -201,7 +219,7 @@ extension PreCrashStatements.SentVote {
 
 extension InvariantChecker {
   /// Records a crashed replica's statements, before the replica restarts.
-  mutating func remember(_ replica: Replica) {
+  mutating func recordStatements(of replica: Replica) {
     if preCrashStatements.isEmpty {
       preCrashStatements = Array(repeating: nil, count: settings.machineCount)
     }
@@ -220,10 +238,10 @@ extension InvariantChecker {
   /// Checks a message that a restarted replica sends against its earlier statements.
   mutating func checkAfterRestart(_ message: Message, by owner: Principal) -> [Violation] {
     guard case .replica(let replica) = owner, !isFaulty(replica),
-      let found = preCrashStatements[replica.index]?.violation(by: message, of: replica)
+      let violation = preCrashStatements[replica.index]?.violation(by: message, of: replica)
     else { return [] }
     var violations: [Violation] = []
-    report(found, &violations)
+    report(violation, &violations)
     return violations
   }
 }

@@ -6,7 +6,7 @@ internal import PBFT
 /// events occur, and consider correct replicas only.
 struct InvariantChecker: Equatable, Sendable {
   let settings: Settings
-  private(set) var history: MemberHistory
+  private(set) var memberHistory: MemberHistory
   /// The checker for the invariants that apply to every protocol.
   var service: ServiceInvariantChecker
   /// The checker for ``Invariant/linearizable``; nil if that invariant can be neither reported nor
@@ -18,11 +18,11 @@ struct InvariantChecker: Equatable, Sendable {
   /// The phases that each replica has reached, by sequence number.
   var phaseRecords: SequenceTable<VoteRecord>
   /// The low watermark *h* of each replica, derived from its valid checkpoint proofs.
-  var lows: [SequenceNumber]
+  var lowWatermarks: [SequenceNumber]
   /// The contents of each distinct NEW-VIEW that a correct replica has accepted, oldest first.
-  private var entered: [NewViewContents] = []
+  private var acceptedNewViews: [NewViewContents] = []
   /// The log with which each VR view started.
-  var begun: [ViewStart] = []
+  var viewStarts: [ViewStart] = []
   /// The statements that each restarted replica made before its crash; empty until one restarts.
   var preCrashStatements: [PreCrashStatements?] = []
 
@@ -40,19 +40,20 @@ struct InvariantChecker: Equatable, Sendable {
     }
   }
 
-  init(settings: Settings, clients: Int, forgetful: Bool) {
+  init(settings: Settings, clients: Int, discardsOldRecords: Bool) {
     self.settings = settings
-    history = MemberHistory(settings)
-    lows = Array(repeating: .zero, count: settings.machineCount)
-    service = ServiceInvariantChecker(settings: settings, clients: clients, forgetful: forgetful)
-    if !forgetful || Invariant.linearizable.isChecked(under: settings) {
+    memberHistory = MemberHistory(settings)
+    lowWatermarks = Array(repeating: .zero, count: settings.machineCount)
+    service = ServiceInvariantChecker(
+      settings: settings, clients: clients, discardsOldRecords: discardsOldRecords)
+    if !discardsOldRecords || Invariant.linearizable.isChecked(under: settings) {
       linearizability = LinearizabilityChecker(settings)
     }
-    phaseRecords = SequenceTable(forgetful: forgetful)
+    phaseRecords = SequenceTable(discardsOldRecords: discardsOldRecords)
   }
 
-  var faulty: UInt16 {
-    @inline(__always) get { service.faulty }
+  var faultyMask: UInt16 {
+    @inline(__always) get { service.faultyMask }
   }
 
   func isFaulty(_ replica: ReplicaID) -> Bool { service.isFaulty(replica) }
@@ -62,56 +63,59 @@ struct InvariantChecker: Equatable, Sendable {
     service.forget(upTo: n)
   }
 
-  mutating func report(_ violation: Violation, _ found: inout [Violation]) {
-    service.report(violation, &found)
+  mutating func report(_ violation: Violation, _ violations: inout [Violation]) {
+    service.report(violation, &violations)
   }
 
   func replicas(_ mask: UInt16) -> [ReplicaID] { service.replicas(mask) }
 
   /// Records that a replica has reached a phase, and returns any violations.
-  mutating func reached(
+  mutating func recordPhase(
     _ phase: Phase, _ view: View, _ n: SequenceNumber, _ digest: Digest, _ replica: ReplicaID
   ) -> [Violation] {
     let bit = UInt16(1) << UInt16(replica.index)
-    guard let place = phaseRecords.place(of: n.number) else { return [] }
-    let (own, others) = phaseRecords[place].reach(phase, view, digest, bit)
-    guard phase >= .prepared, faulty & bit == 0 else { return [] }
-    var found: [Violation] = []
+    guard let position = phaseRecords.position(of: n.number) else { return [] }
+    let (agreement, others) = phaseRecords[position].recordPhase(phase, view, digest, bit)
+    guard phase >= .prepared, faultyMask & bit == 0 else { return [] }
+    var violations: [Violation] = []
     if phase == .prepared {
       // No two correct replicas may prepare different requests for one view and sequence number
       // (I1).
       for other in others where other.view == view {
-        if let witness = replicas(other.reached.prepared & ~faulty).first {
+        if let witness = replicas(other.reached.prepared & ~faultyMask).first {
           report(
             Violation(
               .preparedUnique, n, view,
-              [.init(replica, digest), .init(witness, other.digest)]), &found)
+              [.init(replica, digest), .init(witness, other.digest)]), &violations)
         }
       }
       // A request that commits late must appear in the later views that have already started (I3).
-      if isCommitted(own, at: n) {
-        for later in entered where later.view > view { check(own, at: n, in: later, &found) }
+      if isCommitted(agreement, at: n) {
+        for laterView in acceptedNewViews where laterView.view > view {
+          check(agreement, at: n, in: laterView, &violations)
+        }
       }
     } else {
       // Committed-local at one correct replica implies prepared at f + 1 correct replicas (I2).
-      if !isPreparedWidely(own) {
+      if !isPreparedInEveryQuorum(agreement) {
         report(
           Violation(
             .committedMeansPrepared, n, view,
             [.init(replica, digest)]
-              + replicas(own.reached.prepared & ~faulty & ~bit).map { .init($0, digest) }), &found)
+              + replicas(agreement.reached.prepared & ~faultyMask & ~bit).map { .init($0, digest) }),
+          &violations)
       }
     }
-    return found
+    return violations
   }
 
   /// Whether every quorum of the epoch includes a correct replica that has prepared the request.
   ///
   /// With n = 3f + 1 this takes f + 1 correct replicas.
   @inline(__always)
-  private func isPreparedWidely(_ agreement: VoteRecord.Agreement) -> Bool {
-    history.members(of: agreement.view)
-      .meetsEveryQuorum(ReplicaSet(mask: agreement.reached.prepared & ~faulty))
+  private func isPreparedInEveryQuorum(_ agreement: VoteRecord.Agreement) -> Bool {
+    memberHistory.members(of: agreement.view)
+      .meetsEveryQuorum(ReplicaSet(mask: agreement.reached.prepared & ~faultyMask))
   }
 
   /// The paper's committed(m, v, n): prepared at f + 1 correct replicas (§4.2), or at more if the
@@ -120,16 +124,18 @@ struct InvariantChecker: Equatable, Sendable {
   /// The view must belong to the epoch that orders n.
   @inline(__always)
   private func isCommitted(_ agreement: VoteRecord.Agreement, at n: SequenceNumber) -> Bool {
-    isPreparedWidely(agreement) && history.members(at: n).epoch == agreement.view.epoch
+    isPreparedInEveryQuorum(agreement) && memberHistory.members(at: n).epoch == agreement.view.epoch
   }
 
   /// Records the step at which the first correct replica began the next epoch.
-  mutating func beganEpoch(at step: Int) { history.began(at: step) }
+  mutating func recordEpochStart(at step: Int) { memberHistory.recordEpochStart(at: step) }
 
   /// Updates the membership history if a correct replica has executed a reconfiguration request.
-  mutating func executed(_ request: Request, at n: SequenceNumber, by replica: ReplicaID) {
+  mutating func trackMembershipChange(
+    _ request: Request, at n: SequenceNumber, by replica: ReplicaID
+  ) {
     if settings.isReconfigurable, !isFaulty(replica) {
-      history.executed(request, at: n, under: settings)
+      memberHistory.recordExecution(request, at: n, under: settings)
     }
   }
 
@@ -137,7 +143,7 @@ struct InvariantChecker: Equatable, Sendable {
   /// requests.
   ///
   /// With MACs, `chosen` is the checkpoint that the replica selected from the claims.
-  mutating func entered(
+  mutating func recordNewView(
     _ newView: NewView, _ replica: ReplicaID, chosen: SequenceNumber = .zero
   ) -> [Violation] {
     guard !isFaulty(replica) else { return [] }
@@ -145,37 +151,38 @@ struct InvariantChecker: Equatable, Sendable {
       settings.usesMACs
       ? claimedCheckpoint(in: newView, upTo: chosen)
       : newView.viewChanges.map(\.stable).filter(isProven).map(\.sequence).max() ?? .zero
-    let new = NewViewContents(view: newView.view, minS: minS, proposals: newView.prePrepares)
-    if entered.contains(new) { return [] }
-    entered.append(new)
+    let contents = NewViewContents(view: newView.view, minS: minS, proposals: newView.prePrepares)
+    if acceptedNewViews.contains(contents) { return [] }
+    acceptedNewViews.append(contents)
     // Each request above min-s that committed in an earlier view must keep its sequence number in O
     // (I3).
-    var found: [Violation] = []
-    for n in phaseRecords.numbers(above: minS.number) {
+    var violations: [Violation] = []
+    for n in phaseRecords.sequenceNumbers(above: minS.number) {
       for agreement in phaseRecords.record(of: n)?.agreements ?? []
-      where agreement.view < new.view && isCommitted(agreement, at: SequenceNumber(n)) {
-        check(agreement, at: SequenceNumber(n), in: new, &found)
+      where agreement.view < contents.view && isCommitted(agreement, at: SequenceNumber(n)) {
+        check(agreement, at: SequenceNumber(n), in: contents, &violations)
       }
     }
-    return found
+    return violations
   }
 
   private mutating func check(
-    _ agreement: VoteRecord.Agreement, at n: SequenceNumber, in later: NewViewContents,
-    _ found: inout [Violation]
+    _ agreement: VoteRecord.Agreement, at n: SequenceNumber, in laterView: NewViewContents,
+    _ violations: inout [Violation]
   ) {
-    guard n > later.minS else { return }
-    let carried = later.digest(at: n)
-    guard carried != agreement.digest,
-      let witness = replicas(agreement.reached.prepared & ~faulty).first
+    guard n > laterView.minS else { return }
+    let reproposedDigest = laterView.digest(at: n)
+    guard reproposedDigest != agreement.digest,
+      let witness = replicas(agreement.reached.prepared & ~faultyMask).first
     else { return }
     report(
       Violation(
-        .committedSurvives, n, later.view,
+        .committedSurvives, n, laterView.view,
         [
           .init(witness, agreement.digest),
-          .init(history.members(of: later.view).primary(of: later.view), carried),
+          .init(
+            memberHistory.members(of: laterView.view).primary(of: laterView.view), reproposedDigest),
         ]),
-      &found)
+      &violations)
   }
 }

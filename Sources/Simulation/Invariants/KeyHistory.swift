@@ -25,10 +25,10 @@ struct KeyHistory: Equatable, Sendable {
   }
 
   /// The maximum number of writes with unknown results that the search advances past.
-  static let mostPendingWrites: Int = 4
+  static let maxPendingWrites: Int = 4
   /// The number of concurrent operations at which the search stops advancing past operations with
   /// unknown results.
-  static let mostConcurrentCalls: Int = 16
+  static let maxConcurrentCalls: Int = 16
 
   let key: String
   private(set) var status: Status = .checking
@@ -42,7 +42,7 @@ struct KeyHistory: Equatable, Sendable {
   private var frontier: LinearizationFrontier = LinearizationFrontier()
   /// The most recent call whose result a client accepted.
   private var lastAccepted: Violation.Call?
-  private var lastAcceptance: Int = -1
+  private var lastAcceptancePosition: Int = -1
 
   init(key: String) { self.key = key }
 
@@ -50,25 +50,25 @@ struct KeyHistory: Equatable, Sendable {
 
   /// The number of accepted results that the search has not checked yet.
   var deferredResults: Int {
-    guard isOpen else { return 0 }
+    guard isSearchActive else { return 0 }
     return events[(frontier.position - offset)...].count {
       if case .acceptance = $0 { true } else { false }
     }
   }
 
-  private var isOpen: Bool { status == .checking || status == .blocked }
+  private var isSearchActive: Bool { status == .checking || status == .blocked }
   private var end: Int { offset + events.count }
 
   /// Adds an operation whose result will be reported.
   mutating func send(_ operation: Operation, as name: RequestName) {
-    guard isOpen else { return }
+    guard isSearchActive else { return }
     pending[name] = end
     append(operation, name, isPending: true)
   }
 
   /// Adds an operation whose result will never be known.
   mutating func sendUnobserved(_ operation: Operation, as name: RequestName) {
-    if isOpen { append(operation, name, isPending: false) }
+    if isSearchActive { append(operation, name, isPending: false) }
   }
 
   private mutating func append(_ operation: Operation, _ name: RequestName, isPending: Bool) {
@@ -84,12 +84,12 @@ struct KeyHistory: Equatable, Sendable {
     guard let position = pending.removeValue(forKey: name),
       case .invocation(var call) = events[position - offset]
     else { return nil }
-    let isOnlyUnchecked: Bool = lastAcceptance < frontier.position && result != nil
+    let isOnlyUncheckedResult: Bool = lastAcceptancePosition < frontier.position && result != nil
     call.isPending = false
     if let result {
       (call.result, call.deadline) = (result, end)
       lastAccepted = Violation.Call(request: name, operation: call.operation, result: result)
-      lastAcceptance = end
+      lastAcceptancePosition = end
       events.append(.acceptance(of: position))
     }
     events[position - offset] = .invocation(call)
@@ -101,7 +101,7 @@ struct KeyHistory: Equatable, Sendable {
     guard let unexplained = search() else { return nil }
     close(as: .violated)
     // If the history was linearizable until now, the new result is the one that does not fit.
-    return isOnlyUnchecked ? call : unexplained
+    return isOnlyUncheckedResult ? call : unexplained
   }
 
   /// Advances the search as far as the limits allow; returns a call whose result no linearization
@@ -111,7 +111,7 @@ struct KeyHistory: Equatable, Sendable {
       switch events[frontier.position - offset] {
       case .invocation(let call):
         if call.isPending {
-          guard mayPass(call) else { return nil }
+          guard mayAdvance(past: call) else { return nil }
           savedFrontiers.append(frontier)
         }
         frontier.invoke(call)
@@ -127,10 +127,10 @@ struct KeyHistory: Equatable, Sendable {
     return nil
   }
 
-  private func mayPass(_ call: LinearizationFrontier.Call) -> Bool {
-    frontier.calls.count < Self.mostConcurrentCalls
+  private func mayAdvance(past call: LinearizationFrontier.Call) -> Bool {
+    frontier.calls.count < Self.maxConcurrentCalls
       && (call.isRead
-        || frontier.calls.count { $0.isPending && !$0.isRead } < Self.mostPendingWrites)
+        || frontier.calls.count { $0.isPending && !$0.isRead } < Self.maxPendingWrites)
   }
 
   /// Discards the events that the search will never revisit, once they make up at least half of the

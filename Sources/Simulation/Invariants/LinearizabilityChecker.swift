@@ -9,7 +9,7 @@ struct LinearizabilityChecker: Equatable, Sendable {
   private var histories: ChunkedList<KeyHistory> = ChunkedList()
   private var historyIndex: [String: Int] = [:]
   /// The index in `histories` for each request whose result a client is awaiting.
-  private var awaited: [RequestName: Int] = [:]
+  private var historyIndexByPendingRequest: [RequestName: Int] = [:]
   /// The requests of faulty clients, each of which is added once however often it is sent.
   private var faultyRequests: DigestList = DigestList()
   /// The key under which replicas store their agreed time, which is not checked; nil if they keep
@@ -28,15 +28,16 @@ struct LinearizabilityChecker: Equatable, Sendable {
   var longestHistory: Int { histories.map(\.eventCount).max() ?? 0 }
 
   /// Records that a correct client has sent a request.
-  mutating func requested(_ request: Request) {
+  mutating func recordRequest(_ request: Request) {
     let name: RequestName = RequestName(request)
-    guard awaited[name] == nil, let index = history(of: request.operation) else { return }
-    awaited[name] = index
+    guard historyIndexByPendingRequest[name] == nil, let index = history(of: request.operation)
+    else { return }
+    historyIndexByPendingRequest[name] = index
     histories[index].send(request.operation, as: name)
   }
 
   /// Records a faulty client's request, which may take effect at any later time, or never.
-  mutating func sentByFaultyClient(_ request: Request) {
+  mutating func recordFaultyRequest(_ request: Request) {
     if case .get = request.operation { return }
     guard faultyRequests.insert(request.digest), let index = history(of: request.operation) else {
       return
@@ -47,8 +48,8 @@ struct LinearizabilityChecker: Equatable, Sendable {
   /// Records an accepted result, and returns any violation.
   ///
   /// The result is nil if the client has become faulty.
-  mutating func accepted(_ result: String?, for name: RequestName) -> Violation? {
-    guard let index = awaited.removeValue(forKey: name),
+  mutating func recordResult(_ result: String?, for name: RequestName) -> Violation? {
+    guard let index = historyIndexByPendingRequest.removeValue(forKey: name),
       let call = histories[index].accept(result, for: name)
     else { return nil }
     return Violation(

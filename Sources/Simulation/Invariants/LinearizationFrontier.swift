@@ -46,9 +46,9 @@ struct LinearizationFrontier: Equatable, Sendable {
 
   /// The maximum number of states to visit for one accepted result, in addition to one per
   /// unfinished call.
-  static let mostStates: Int = 1_000
+  static let maxStates: Int = 1_000
   /// The maximum number of writes that may still take effect but whose results will never be known.
-  static let mostUnobservedWrites: Int = 64
+  static let maxUnobservedWrites: Int = 64
 
   /// The position of the next event.
   private(set) var position: Int = 0
@@ -68,7 +68,7 @@ struct LinearizationFrontier: Equatable, Sendable {
   ///
   /// The frontier changes only if the outcome is `.explained`.
   mutating func complete(_ target: Int) -> Outcome {
-    guard calls.count(where: \.isUnobserved) <= Self.mostUnobservedWrites else {
+    guard calls.count(where: \.isUnobserved) <= Self.maxUnobservedWrites else {
       return .tooManyStates
     }
     var visited: Set<State> = Set(states.map(applyingReads))
@@ -76,7 +76,7 @@ struct LinearizationFrontier: Equatable, Sendable {
     var reached: Set<State> = []
     // Neither the outcome nor the states reached depend on the order in which a set is visited.
     while var state = unexplored.popLast() {
-      guard visited.count <= Self.mostStates + calls.count else { return .tooManyStates }
+      guard visited.count <= Self.maxStates + calls.count else { return .tooManyStates }
       if let index = state.applied.firstIndex(of: target) {
         state.applied.remove(at: index)
         reached.insert(state)
@@ -88,15 +88,17 @@ struct LinearizationFrontier: Equatable, Sendable {
     }
     guard !reached.isEmpty else { return .unexplained }
     // Stop tracking a write without a result once it has taken effect in every possible state.
-    let closed: [Int] = calls.filter { call in
+    let settledWrites: [Int] = calls.filter { call in
       call.isUnobserved && reached.allSatisfy { $0.applied.contains(call.position) }
     }.map(\.position)
     states =
-      closed.isEmpty
+      settledWrites.isEmpty
       ? reached
       : Set(
-        reached.map { State(store: $0.store, applied: $0.applied.filter { !closed.contains($0) }) })
-    calls.removeAll { $0.position == target || closed.contains($0.position) }
+        reached.map {
+          State(store: $0.store, applied: $0.applied.filter { !settledWrites.contains($0) })
+        })
+    calls.removeAll { $0.position == target || settledWrites.contains($0.position) }
     position += 1
     return .explained
   }

@@ -6,9 +6,9 @@ struct MemberHistory: Equatable, Sendable {
   /// The membership of each epoch, starting with the initial one.
   private(set) var epochs: [Membership]
   /// The step at which the first correct replica began each epoch after epoch 0.
-  private(set) var beginnings: [Int] = []
+  private(set) var epochStartSteps: [Int] = []
 
-  init(_ settings: Settings) { epochs = [settings.founders] }
+  init(_ settings: Settings) { epochs = [settings.initialMembers] }
 
   func members(at n: SequenceNumber) -> Membership {
     epochs.count == 1 ? epochs[0] : epochs.last { n > $0.since } ?? epochs[0]
@@ -17,17 +17,18 @@ struct MemberHistory: Equatable, Sendable {
   func members(of view: View) -> Membership { epochs[min(view.epoch, epochs.count - 1)] }
 
   /// Records the step at which the first correct replica began a new epoch.
-  mutating func began(at step: Int) { beginnings.append(step) }
+  mutating func recordEpochStart(at step: Int) { epochStartSteps.append(step) }
 
   /// Returns the membership of the latest epoch that had begun by a step.
   func members(atStep step: Int) -> Membership {
-    epochs[min(beginnings.count { $0 <= step }, epochs.count - 1)]
+    epochs[min(epochStartSteps.count { $0 <= step }, epochs.count - 1)]
   }
 
   /// Adds an epoch if the executed request is a valid membership change.
   ///
   /// Only the first replica's execution has an effect.
-  mutating func executed(_ request: Request, at n: SequenceNumber, under settings: Settings) {
+  mutating func recordExecution(_ request: Request, at n: SequenceNumber, under settings: Settings)
+  {
     guard case .members(let change) = request.operation, let last = epochs.last,
       request.client.isAdministrator, change.epoch == last.epoch,
       last.since < n || last.epoch == 0

@@ -12,9 +12,9 @@ protocol SequenceRecord: Equatable, Sendable {
 /// them.
 struct SequenceTable<Record: SequenceRecord>: Sendable {
   /// The storage position of a sequence number's record.
-  struct Place: Sendable {
+  struct Position: Sendable {
     fileprivate let index: Int
-    fileprivate var isFar = false
+    fileprivate var isOutlier = false
   }
 
   /// The record of a sequence number far above all others, which occurs only when the watermarks
@@ -31,80 +31,84 @@ struct SequenceTable<Record: SequenceRecord>: Sendable {
   /// The outlier records, sorted by sequence number.
   ///
   /// Their sequence numbers are not used in the main storage.
-  private var far: [Outlier] = []
+  private var outliers: [Outlier] = []
   /// The sequence number up to which records have been discarded.
-  private(set) var forgotten = 0
+  private(set) var discardedUpTo = 0
   /// The highest sequence number with a record, not counting outliers.
-  private var last = 0
+  private var highestSequence = 0
   /// Whether to discard the records that the invariant checks no longer need, as in long runs
   /// without a history.
-  private let isForgetful: Bool
+  private let isDiscardingOldRecords: Bool
   private var ring: [Record] = []
 
-  init(forgetful: Bool = false) { isForgetful = forgetful }
+  init(discardsOldRecords: Bool = false) { isDiscardingOldRecords = discardsOldRecords }
 
   /// Returns the record for a sequence number, or nil if there is none.
   func record(of n: Int) -> Record? {
-    if !far.isEmpty, let distant = far.first(where: { $0.n == n }) { return distant.record }
-    guard n > forgotten, n <= last else { return nil }
-    return self[Place(index: index(of: n))]
+    if !outliers.isEmpty, let outlier = outliers.first(where: { $0.n == n }) {
+      return outlier.record
+    }
+    guard n > discardedUpTo, n <= highestSequence else { return nil }
+    return self[Position(index: index(of: n))]
   }
 
   /// Returns the sequence numbers above n that may have a record, in order.
-  func numbers(above n: Int) -> [Int] {
-    let known = min(max(n, forgotten), last)
-    return (known..<last).map { $0 + 1 } + far.map(\.n).filter { $0 > n }
+  func sequenceNumbers(above n: Int) -> [Int] {
+    let lowerBound = min(max(n, discardedUpTo), highestSequence)
+    return (lowerBound..<highestSequence).map { $0 + 1 } + outliers.map(\.n).filter { $0 > n }
   }
 
-  private func index(of n: Int) -> Int { isForgetful ? n % ring.count : n - 1 }
+  private func index(of n: Int) -> Int { isDiscardingOldRecords ? n % ring.count : n - 1 }
 
   /// Returns the position of a sequence number's record, creating the record if needed; nil if it
   /// has been discarded.
-  mutating func place(of n: Int) -> Place? {
-    guard n > forgotten else { return nil }
-    if !far.isEmpty, let index = far.firstIndex(where: { $0.n >= n }), far[index].n == n {
-      return Place(index: index, isFar: true)
+  mutating func position(of n: Int) -> Position? {
+    guard n > discardedUpTo else { return nil }
+    if !outliers.isEmpty, let index = outliers.firstIndex(where: { $0.n >= n }),
+      outliers[index].n == n
+    {
+      return Position(index: index, isOutlier: true)
     }
-    if n - last > Self.reach {
-      let index = far.firstIndex { $0.n > n } ?? far.count
-      far.insert(Outlier(n: n), at: index)
-      return Place(index: index, isFar: true)
+    if n - highestSequence > Self.maxGap {
+      let index = outliers.firstIndex { $0.n > n } ?? outliers.count
+      outliers.insert(Outlier(n: n), at: index)
+      return Position(index: index, isOutlier: true)
     }
-    if n > last {
-      if isForgetful {
-        if n - forgotten > ring.count { grow(to: n - forgotten) }
+    if n > highestSequence {
+      if isDiscardingOldRecords {
+        if n - discardedUpTo > ring.count { grow(to: n - discardedUpTo) }
       } else {
         while records.count < n { records.append(Record()) }
       }
-      last = n
+      highestSequence = n
     }
-    return Place(index: index(of: n))
+    return Position(index: index(of: n))
   }
 
   /// The largest gap in sequence numbers that is filled with empty records, which equals the
   /// largest watermark window.
   ///
   /// A record further ahead becomes an outlier.
-  private static var reach: Int { 4_000 }
+  private static var maxGap: Int { 4_000 }
 
-  subscript(place: Place) -> Record {
+  subscript(position: Position) -> Record {
     // Yield the record in place, because a copy would retain its arrays.
     @inline(__always) _read {
-      if place.isFar {
-        yield far[place.index].record
-      } else if isForgetful {
-        yield ring[place.index]
+      if position.isOutlier {
+        yield outliers[position.index].record
+      } else if isDiscardingOldRecords {
+        yield ring[position.index]
       } else {
-        yield records[place.index]
+        yield records[position.index]
       }
     }
     @inline(__always) _modify {
-      if place.isFar {
-        yield &far[place.index].record
-      } else if isForgetful {
-        yield &ring[place.index]
+      if position.isOutlier {
+        yield &outliers[position.index].record
+      } else if isDiscardingOldRecords {
+        yield &ring[position.index]
       } else {
-        yield &records[place.index]
+        yield &records[position.index]
       }
     }
   }
@@ -112,19 +116,19 @@ struct SequenceTable<Record: SequenceRecord>: Sendable {
   private mutating func grow(to count: Int) {
     let old = ring
     ring = Array(repeating: Record(), count: max(64, 2 * count))
-    guard !old.isEmpty, last > forgotten else { return }
-    for n in forgotten + 1...last { ring[n % ring.count] = old[n % old.count] }
+    guard !old.isEmpty, highestSequence > discardedUpTo else { return }
+    for n in discardedUpTo + 1...highestSequence { ring[n % ring.count] = old[n % old.count] }
   }
 
   /// Allows the table to discard the records up to n, which every correct replica's low watermark
   /// has passed.
   mutating func forget(upTo n: Int) {
-    guard isForgetful, n - forgotten >= 64 else { return }
-    far.removeAll { $0.n <= n }
-    while forgotten < min(n, last) {
-      forgotten += 1
+    guard isDiscardingOldRecords, n - discardedUpTo >= 64 else { return }
+    outliers.removeAll { $0.n <= n }
+    while discardedUpTo < min(n, highestSequence) {
+      discardedUpTo += 1
       // Clear the record in place so that its storage is reused.
-      ring[forgotten % ring.count].clear()
+      ring[discardedUpTo % ring.count].clear()
     }
   }
 }
@@ -132,13 +136,14 @@ struct SequenceTable<Record: SequenceRecord>: Sendable {
 extension SequenceTable: Equatable {
   /// Compares the live records only, ignoring the ring's capacity and any discarded records still
   /// in it.
-  static func == (one: SequenceTable, other: SequenceTable) -> Bool {
-    guard one.isForgetful == other.isForgetful, one.forgotten == other.forgotten,
-      one.last == other.last, one.far == other.far
+  static func == (lhs: SequenceTable, rhs: SequenceTable) -> Bool {
+    guard lhs.isDiscardingOldRecords == rhs.isDiscardingOldRecords,
+      lhs.discardedUpTo == rhs.discardedUpTo,
+      lhs.highestSequence == rhs.highestSequence, lhs.outliers == rhs.outliers
     else { return false }
-    guard one.isForgetful else { return one.records == other.records }
-    return (one.forgotten..<max(one.forgotten, one.last)).allSatisfy {
-      one.record(of: $0 + 1) == other.record(of: $0 + 1)
+    guard lhs.isDiscardingOldRecords else { return lhs.records == rhs.records }
+    return (lhs.discardedUpTo..<max(lhs.discardedUpTo, lhs.highestSequence)).allSatisfy {
+      lhs.record(of: $0 + 1) == rhs.record(of: $0 + 1)
     }
   }
 }

@@ -6,7 +6,7 @@ internal import PBFT
 /// It considers correct replicas only; see ``FaultIntervals``.
 struct ServiceInvariantChecker: Equatable, Sendable {
   /// The number of replica machines, including spares.
-  private let machines: Int
+  private let machineCount: Int
   /// The executed batches and checkpoint digests, by sequence number.
   private(set) var executionRecords: SequenceTable<ServiceRecord>
   /// The requests of each client and their executions, by client index.
@@ -24,29 +24,29 @@ struct ServiceInvariantChecker: Equatable, Sendable {
   /// replicas vouch for may have any authenticator.
   let needsSignatures: Bool
 
-  init(settings: Settings, clients: Int, forgetful: Bool) {
-    machines = settings.machineCount
+  init(settings: Settings, clients: Int, discardsOldRecords: Bool) {
+    machineCount = settings.machineCount
     needsSignatures = settings.protocol.signsMessages && !settings.requestsUseMACs
     requestLogs = Array(
       repeating: ClientRequestLog(comparesDigests: settings.requestsUseMACs), count: clients)
     if settings.executesTentatively || settings.hasFastReads {
       uncommitted = UncommittedResults(clients: clients)
     }
-    executionRecords = SequenceTable(forgetful: forgetful)
-    faultIntervals = FaultIntervals(replicas: machines)
+    executionRecords = SequenceTable(discardsOldRecords: discardsOldRecords)
+    faultIntervals = FaultIntervals(replicas: machineCount)
   }
 
   /// A bit mask of the replicas that have ever been Byzantine.
-  var faulty: UInt16 {
-    @inline(__always) get { faultIntervals.mask }
+  var faultyMask: UInt16 {
+    @inline(__always) get { faultIntervals.byzantineMask }
   }
 
-  func isFaulty(_ replica: ReplicaID) -> Bool { faulty & (1 << UInt16(replica.index)) != 0 }
+  func isFaulty(_ replica: ReplicaID) -> Bool { faultyMask & (1 << UInt16(replica.index)) != 0 }
 
-  mutating func crashed(_ replica: ReplicaID, at now: Instant) {
+  mutating func recordCrash(of replica: ReplicaID, at now: Instant) {
     faultIntervals.crash(replica, at: now)
   }
-  mutating func restarted(_ replica: ReplicaID, at now: Instant) {
+  mutating func recordRestart(of replica: ReplicaID, at now: Instant) {
     faultIntervals.restart(replica, at: now)
   }
 
@@ -56,9 +56,9 @@ struct ServiceInvariantChecker: Equatable, Sendable {
 
   /// Marks a replica as Byzantine, because it misbehaves or has lost its stable storage and may
   /// contradict itself.
-  mutating func markFaulty(_ replica: ReplicaID, at now: Instant, forgetting: Bool = false) {
-    if forgetting { amnesiaMask |= 1 << UInt16(replica.index) }
-    faultIntervals.begin(replica, at: now)
+  mutating func markFaulty(_ replica: ReplicaID, at now: Instant, hasAmnesia: Bool = false) {
+    if hasAmnesia { amnesiaMask |= 1 << UInt16(replica.index) }
+    faultIntervals.markByzantine(replica, at: now)
   }
 
   /// Marks a client as faulty, after which it may sign requests that it never submitted, and accept
@@ -69,31 +69,33 @@ struct ServiceInvariantChecker: Equatable, Sendable {
 
   /// Allows the checker to discard its records up to sequence number n.
   mutating func forget(upTo n: Int) {
-    let before = executionRecords.forgotten
+    let previouslyDiscarded = executionRecords.discardedUpTo
     executionRecords.forget(upTo: n)
-    guard executionRecords.forgotten > before else { return }
-    for index in requestLogs.indices { requestLogs[index].forget(upTo: executionRecords.forgotten) }
+    guard executionRecords.discardedUpTo > previouslyDiscarded else { return }
+    for index in requestLogs.indices {
+      requestLogs[index].forget(upTo: executionRecords.discardedUpTo)
+    }
   }
 
   /// Records that a replica executed a batch, and checks that all correct replicas agree on it.
-  mutating func executed(
+  mutating func recordBatchExecution(
     _ n: SequenceNumber, _ digest: Digest, _ replica: ReplicaID
   ) -> [Violation] {
     let bit = UInt16(1) << UInt16(replica.index)
-    guard let place = executionRecords.place(of: n.number) else { return [] }
-    let others = executionRecords[place].execute(digest, by: bit)
-    guard faulty & bit == 0, !others.isEmpty || awaitsCommits else { return [] }
-    var found: [Violation] = []
+    guard let position = executionRecords.position(of: n.number) else { return [] }
+    let others = executionRecords[position].addExecution(digest, by: bit)
+    guard faultyMask & bit == 0, !others.isEmpty || awaitsCommits else { return [] }
+    var newViolations: [Violation] = []
     for other in others {
-      if let witness = replicas(other.replicas & ~faulty).first {
+      if let witness = replicas(other.replicas & ~faultyMask).first {
         report(
           Violation(
             .agreement, n, View(0), [.init(replica, digest), .init(witness, other.digest)]),
-          &found)
+          &newViolations)
       }
     }
-    checkAcceptedResults(&found)
-    return found
+    checkAcceptedResults(&newViolations)
+    return newViolations
   }
 
   /// Whether a client has accepted a result that has not committed yet.
@@ -103,37 +105,40 @@ struct ServiceInvariantChecker: Equatable, Sendable {
 
   /// Records a replica's checkpoint, and checks that it equals those of the other correct replicas
   /// (§4.3).
-  mutating func took(
+  mutating func recordCheckpoint(
     _ n: SequenceNumber, _ digest: Digest, _ replica: ReplicaID
   ) -> [Violation] {
-    guard !isFaulty(replica), let place = executionRecords.place(of: n.number) else { return [] }
-    let others = executionRecords[place].take(digest, by: UInt16(1) << UInt16(replica.index))
-    var found: [Violation] = []
+    guard !isFaulty(replica), let position = executionRecords.position(of: n.number) else {
+      return []
+    }
+    let others = executionRecords[position].addCheckpoint(
+      digest, by: UInt16(1) << UInt16(replica.index))
+    var newViolations: [Violation] = []
     for other in others {
-      if let witness = replicas(other.replicas & ~faulty).first {
+      if let witness = replicas(other.replicas & ~faultyMask).first {
         report(
           Violation(
             .checkpointsEqual, n, View(0), [.init(witness, other.digest), .init(replica, digest)]),
-          &found)
+          &newViolations)
       }
     }
-    return found
+    return newViolations
   }
 
   /// Records a violation, unless the same invariant was already reported for its sequence number
   /// and request.
-  mutating func report(_ violation: Violation, _ found: inout [Violation]) {
-    let isKnown = violations.contains {
+  mutating func report(_ violation: Violation, _ newViolations: inout [Violation]) {
+    let isDuplicate = violations.contains {
       $0.invariant == violation.invariant && $0.sequence == violation.sequence
         && $0.request == violation.request
     }
-    guard !isKnown else { return }
+    guard !isDuplicate else { return }
     violations.append(violation)
-    found.append(violation)
+    newViolations.append(violation)
   }
 
   /// Completes a violation that was just reported with the view in which it was detected.
-  mutating func detected(_ violation: Violation, in view: View) -> Violation {
+  mutating func assignView(to violation: Violation, detectedIn view: View) -> Violation {
     guard violation.takesViewOfDetection, let index = violations.lastIndex(of: violation) else {
       return violation
     }
@@ -142,94 +147,107 @@ struct ServiceInvariantChecker: Equatable, Sendable {
   }
 
   func replicas(_ mask: UInt16) -> [ReplicaID] {
-    (0..<machines).filter { mask & (1 << UInt16($0)) != 0 }.map { ReplicaID($0) }
+    (0..<machineCount).filter { mask & (1 << UInt16($0)) != 0 }.map { ReplicaID($0) }
   }
 }
 
 /// The invariants on client requests and their results.
 extension ServiceInvariantChecker {
   /// Records that a client has sent a request.
-  mutating func requested(_ request: Request) {
-    requestLogs[request.client.index].asked(request)
-    uncommitted?.requested(request)
+  mutating func recordRequest(_ request: Request) {
+    requestLogs[request.client.index].recordRequest(request)
+    uncommitted?.recordRequest(request)
   }
 
   /// Records that a replica executed a request rather than skipping it, and returns any violations.
-  mutating func executed(
+  mutating func recordRequestExecution(
     _ n: SequenceNumber, _ index: Int, _ request: Request, _ result: String, _ replica: ReplicaID
   ) -> [Violation] {
     let bit = UInt16(1) << UInt16(replica.index)
-    let isCorrect = faulty & bit == 0
+    let isCorrect = faultyMask & bit == 0
     let client = request.client.index
-    var found: [Violation] = []
+    var newViolations: [Violation] = []
     guard client < requestLogs.count else {
-      if isCorrect { report(invented(n, request, replica, result), &found) }
-      return found
+      if isCorrect { report(forgedRequestViolation(n, request, replica, result), &newViolations) }
+      return newViolations
     }
     if isCorrect, awaitsCommits {
       checkAcceptedResult(
-        of: request, against: .init(replica, request.digest, result: result, at: n), &found)
+        of: request, against: .init(replica, request.digest, result: result, at: n), &newViolations)
     }
-    guard let place = requestLogs[client].executed(request, n, index, result, bit), isCorrect else {
-      return found
+    guard let position = requestLogs[client].recordExecution(request, n, index, result, bit),
+      isCorrect
+    else {
+      return newViolations
     }
     // A request signed by a faulty client counts as requested, however it reached the replica.
-    if !requestLogs[client].entries[place].isAsked,
+    if !requestLogs[client].entries[position].wasSentByClient,
       needsSignatures
-        ? !request.isOfAuthor || !isFaulty(request.client) : !hasAsked(request, client)
+        ? !request.isFromClaimedSender || !isFaulty(request.client)
+        : !mayHaveBeenSent(request, client)
     {
-      report(invented(n, request, replica, result), &found)
+      report(forgedRequestViolation(n, request, replica, result), &newViolations)
     }
-    guard requestLogs[client].isIrregular else { return found }
-    for other in requestLogs[client].places(of: request.timestamp) where other != place {
-      compare(client, place, other, replica, &found)
+    guard requestLogs[client].hasAnomaly else { return newViolations }
+    for otherPosition in requestLogs[client].positions(of: request.timestamp)
+    where otherPosition != position {
+      compareExecutions(client, position, otherPosition, replica, &newViolations)
     }
-    return found
+    return newViolations
   }
 
   /// Whether the client sent a request with this digest, regardless of its authenticator.
   ///
   /// A faulty client may have sent anything.
-  private func hasAsked(_ request: Request, _ client: Int) -> Bool {
+  private func mayHaveBeenSent(_ request: Request, _ client: Int) -> Bool {
     isFaulty(request.client)
-      || requestLogs[client].places(of: request.timestamp).contains { place in
-        let entry = requestLogs[client].entries[place]
-        return entry.isAsked && entry.request.digest == request.digest
+      || requestLogs[client].positions(of: request.timestamp).contains { position in
+        let entry = requestLogs[client].entries[position]
+        return entry.wasSentByClient && entry.request.digest == request.digest
       }
   }
 
   /// Compares two executions of a request, and reports a repeated execution or differing results.
   @inline(__always)
-  private mutating func compare(
-    _ client: Int, _ place: Int, _ other: Int, _ replica: ReplicaID, _ found: inout [Violation]
+  private mutating func compareExecutions(
+    _ client: Int, _ position: Int, _ otherPosition: Int, _ replica: ReplicaID,
+    _ newViolations: inout [Violation]
   ) {
-    guard requestLogs[client].entries[other].sequence > .zero,
+    guard requestLogs[client].entries[otherPosition].sequence > .zero,
       requestLogs[client].areSame(
-        requestLogs[client].entries[other].request, requestLogs[client].entries[place].request)
+        requestLogs[client].entries[otherPosition].request,
+        requestLogs[client].entries[position].request)
     else { return }
-    let (own, held) = (requestLogs[client].entries[place], requestLogs[client].entries[other])
+    let (current, earlier) = (
+      requestLogs[client].entries[position], requestLogs[client].entries[otherPosition]
+    )
     let bit = UInt16(1) << UInt16(replica.index)
     func witness(_ replica: ReplicaID, _ entry: ClientRequestLog.Entry) -> Violation.Witness {
       .init(replica, entry.request.digest, result: entry.result, at: entry.sequence)
     }
     // A request whose timestamp has been executed is not executed again (§4.1).
-    if held.replicas & bit != 0, held.sequence != own.sequence || held.index != own.index {
+    if earlier.replicas & bit != 0,
+      earlier.sequence != current.sequence || earlier.index != current.index
+    {
       report(
         Violation(
-          .exactlyOnce, own.sequence, View(0), [witness(replica, held), witness(replica, own)],
-          request: RequestName(own.request)), &found)
+          .exactlyOnce, current.sequence, View(0),
+          [witness(replica, earlier), witness(replica, current)],
+          request: RequestName(current.request)), &newViolations)
     }
     // Replicas are deterministic and start in the same state, so the same order must give the same
     // results (§4).
-    if held.result != own.result, let holder = replicas(held.replicas & ~faulty).first {
+    if earlier.result != current.result, let holder = replicas(earlier.replicas & ~faultyMask).first
+    {
       report(
         Violation(
-          .oneResult, own.sequence, View(0), [witness(holder, held), witness(replica, own)],
-          request: RequestName(own.request)), &found)
+          .oneResult, current.sequence, View(0),
+          [witness(holder, earlier), witness(replica, current)],
+          request: RequestName(current.request)), &newViolations)
     }
   }
 
-  private func invented(
+  private func forgedRequestViolation(
     _ n: SequenceNumber, _ request: Request, _ replica: ReplicaID, _ result: String
   ) -> Violation {
     Violation(
@@ -240,30 +258,33 @@ extension ServiceInvariantChecker {
   /// Checks that a correct replica computed the result that a client has accepted (§4.1).
   ///
   /// The result may come from a tentative execution or a read-only request (§5.1).
-  mutating func accepted(
+  mutating func recordAcceptedResult(
     _ timestamp: Timestamp, _ result: String, _ client: ClientID
   ) -> [Violation] {
-    let place = client.index
+    let clientIndex = client.index
     let entry: UncommittedResults.Entry? = uncommitted?.remove(RequestName(client, timestamp))
-    guard !isFaulty(client), timestamp > requestLogs[place].forgotten else { return [] }
-    var said: [Violation.Witness] = []
-    for index in requestLogs[place].places(of: timestamp) {
-      let entry = requestLogs[place].entries[index]
-      let holders = entry.replicas & ~faulty
+    guard !isFaulty(client), timestamp > requestLogs[clientIndex].discardedUpTo else { return [] }
+    var conflictingWitnesses: [Violation.Witness] = []
+    for index in requestLogs[clientIndex].positions(of: timestamp) {
+      let entry = requestLogs[clientIndex].entries[index]
+      let holders = entry.replicas & ~faultyMask
       if holders == 0 { continue }
       if entry.result == result { return [] }
       guard let replica = replicas(holders).first else { continue }
-      said.append(.init(replica, entry.request.digest, result: entry.result, at: entry.sequence))
+      conflictingWitnesses.append(
+        .init(replica, entry.request.digest, result: entry.result, at: entry.sequence))
     }
     if let entry {
-      guard let witnesses = contradiction(of: result, entry, committed: said) else { return [] }
-      said = witnesses
+      guard let witnesses = contradiction(of: result, entry, committed: conflictingWitnesses) else {
+        return []
+      }
+      conflictingWitnesses = witnesses
     }
-    var found: [Violation] = []
+    var newViolations: [Violation] = []
     report(
       Violation(
-        .clientAgrees, said.first?.sequence ?? .zero, View(0), said,
-        request: RequestName(client, timestamp), accepted: result), &found)
-    return found
+        .clientAgrees, conflictingWitnesses.first?.sequence ?? .zero, View(0), conflictingWitnesses,
+        request: RequestName(client, timestamp), accepted: result), &newViolations)
+    return newViolations
   }
 }

@@ -23,12 +23,12 @@ struct ServiceRecord: SequenceRecord {
   /// Records that replicas executed a batch, and returns the reports of conflicting batches,
   /// normally none.
   @inline(__always)
-  mutating func execute(_ digest: Digest, by replicas: UInt16) -> [Report] {
+  mutating func addExecution(_ digest: Digest, by replicas: UInt16) -> [Report] {
     executions.add(digest, by: replicas)
   }
 
   /// Records that replicas took a checkpoint, and returns the reports of conflicting checkpoints.
-  mutating func take(_ digest: Digest, by replicas: UInt16) -> [Report] {
+  mutating func addCheckpoint(_ digest: Digest, by replicas: UInt16) -> [Report] {
     checkpoints.add(digest, by: replicas)
   }
 }

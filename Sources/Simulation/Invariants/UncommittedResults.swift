@@ -14,42 +14,44 @@ struct UncommittedResults: Equatable, Sendable {
   }
 
   /// The requests that each client is waiting for.
-  private var awaited: [[Entry]]
+  private var pendingRequests: [[Entry]]
   /// The requests whose accepted results are backed only by tentative executions.
   var accepted: [Entry] = []
 
-  init(clients: Int) { awaited = Array(repeating: [], count: clients) }
+  init(clients: Int) { pendingRequests = Array(repeating: [], count: clients) }
 
-  mutating func requested(_ request: Request) {
+  mutating func recordRequest(_ request: Request) {
     let name: RequestName = RequestName(request)
-    guard !awaited[name.client.index].contains(where: { $0.name == name }) else { return }
-    awaited[name.client.index].append(Entry(name: name))
+    guard !pendingRequests[name.client.index].contains(where: { $0.name == name }) else { return }
+    pendingRequests[name.client.index].append(Entry(name: name))
   }
 
   /// Records a replica's result for a request, if its client is still waiting.
   mutating func add(_ witness: Violation.Witness, for request: Request) {
     let client: Int = request.client.index
-    guard client < awaited.count,
-      let index = awaited[client].firstIndex(where: { $0.name.timestamp == request.timestamp })
+    guard client < pendingRequests.count,
+      let index = pendingRequests[client].firstIndex(where: {
+        $0.name.timestamp == request.timestamp
+      })
     else { return }
     let list: WritableKeyPath<Entry, [Violation.Witness]> =
       witness.isTentative ? \.executions : \.reads
-    if !awaited[client][index][keyPath: list].contains(witness) {
-      awaited[client][index][keyPath: list].append(witness)
+    if !pendingRequests[client][index][keyPath: list].contains(witness) {
+      pendingRequests[client][index][keyPath: list].append(witness)
     }
   }
 
   /// Removes and returns the entry of a request that its client no longer waits for.
   mutating func remove(_ name: RequestName) -> Entry? {
-    awaited[name.client.index].firstIndex { $0.name == name }
-      .map { awaited[name.client.index].remove(at: $0) }
+    pendingRequests[name.client.index].firstIndex { $0.name == name }
+      .map { pendingRequests[name.client.index].remove(at: $0) }
   }
 }
 
 /// The `client-agrees` invariant for results that are not yet committed when the client accepts
 /// them.
 extension ServiceInvariantChecker {
-  mutating func executedTentatively(_ execution: TentativeExecution, by replica: ReplicaID) {
+  mutating func recordTentativeExecution(_ execution: TentativeExecution, by replica: ReplicaID) {
     for outcome in execution.outcomes where !outcome.isSkipped {
       guard let result = outcome.result else { continue }
       uncommitted?.add(
@@ -59,7 +61,7 @@ extension ServiceInvariantChecker {
     }
   }
 
-  mutating func answeredRead(_ request: Request, _ result: String, by replica: ReplicaID) {
+  mutating func recordReadResult(_ request: Request, _ result: String, by replica: ReplicaID) {
     uncommitted?.add(Violation.Witness(replica, request.digest, result: result), for: request)
   }
 
@@ -82,22 +84,22 @@ extension ServiceInvariantChecker {
 
   /// Checks a newly committed result against the tentative result that the client accepted, if any.
   mutating func checkAcceptedResult(
-    of request: Request, against committed: Violation.Witness, _ found: inout [Violation]
+    of request: Request, against committed: Violation.Witness, _ newViolations: inout [Violation]
   ) {
     let name: RequestName = RequestName(request)
     guard let index = uncommitted?.accepted.firstIndex(where: { $0.name == name }),
       let entry = uncommitted?.accepted.remove(at: index),
       entry.executions[0].result != committed.result
     else { return }
-    reportAccepted(entry, against: [committed], &found)
+    reportAccepted(entry, against: [committed], &newViolations)
   }
 
   /// Reports each accepted tentative result whose executions have all been superseded by committed
   /// batches.
-  mutating func checkAcceptedResults(_ found: inout [Violation]) {
+  mutating func checkAcceptedResults(_ newViolations: inout [Violation]) {
     for entry in uncommitted?.accepted ?? [] where areSuperseded(entry.executions) {
       uncommitted?.accepted.removeAll { $0.name == entry.name }
-      reportAccepted(entry, against: entry.executions, &found)
+      reportAccepted(entry, against: entry.executions, &newViolations)
     }
   }
 
@@ -107,20 +109,22 @@ extension ServiceInvariantChecker {
   /// The request itself must be uncommitted, so that any batch executed there is a different one.
   private func areSuperseded(_ executions: [Violation.Witness]) -> Bool {
     executions.compactMap(\.sequence).allSatisfy { n in
-      n.number <= executionRecords.forgotten
-        || executionRecords.record(of: n.number)?.executions.contains { $0.replicas & ~faulty != 0 }
+      n.number <= executionRecords.discardedUpTo
+        || executionRecords.record(of: n.number)?.executions.contains {
+          $0.replicas & ~faultyMask != 0
+        }
           == true
     }
   }
 
   private mutating func reportAccepted(
     _ entry: UncommittedResults.Entry, against witnesses: [Violation.Witness],
-    _ found: inout [Violation]
+    _ newViolations: inout [Violation]
   ) {
     guard !isFaulty(entry.name.client) else { return }
     report(
       Violation(
         .clientAgrees, witnesses[0].sequence ?? .zero, View(0), witnesses, request: entry.name,
-        accepted: entry.executions[0].result), &found)
+        accepted: entry.executions[0].result), &newViolations)
   }
 }

@@ -9,8 +9,8 @@ struct VoteRecord: SequenceRecord {
     /// For each phase, a bit mask of the replicas that have reached it.
     var reached: (prePrepared: UInt16, prepared: UInt16, committed: UInt16) = (0, 0, 0)
 
-    static func == (one: Self, other: Self) -> Bool {
-      one.view == other.view && one.digest == other.digest && one.reached == other.reached
+    static func == (lhs: Self, rhs: Self) -> Bool {
+      lhs.view == rhs.view && lhs.digest == rhs.digest && lhs.reached == rhs.reached
     }
 
     func mask(_ phase: Phase) -> UInt16 {
@@ -33,10 +33,10 @@ struct VoteRecord: SequenceRecord {
   /// Returns the updated agreement for this view and digest, and all other agreements, normally
   /// none.
   @inline(__always)
-  mutating func reach(
+  mutating func recordPhase(
     _ phase: Phase, _ view: View, _ digest: Digest, _ replicas: UInt16
   ) -> (own: Agreement, others: [Agreement]) {
-    let index = agreement(view, digest)
+    let index = indexOfAgreement(view, digest)
     switch phase {
     case .empty: break
     case .prePrepared: agreements[index].reached.prePrepared |= replicas
@@ -54,7 +54,7 @@ struct VoteRecord: SequenceRecord {
 
   /// Returns the index of the agreement for this view and digest, adding one if needed.
   @inline(__always)
-  private mutating func agreement(_ view: View, _ digest: Digest) -> Int {
+  private mutating func indexOfAgreement(_ view: View, _ digest: Digest) -> Int {
     for index in agreements.indices
     where agreements[index].view == view && agreements[index].digest == digest {
       return index

@@ -7,7 +7,7 @@ extension World {
   mutating func handleObservation(
     _ observation: PBFT.Observation, of owner: Principal, _ traceEvents: inout [TraceEvent]
   ) {
-    remember(observation, of: owner)
+    recordForConditions(observation, of: owner)
     emit(.observed(owner, observation), &traceEvents)
     // A twin is not a separate replica, so the invariant checker never sees its events.
     guard records.contains(.invariants), !actsAsTwin else { return }
@@ -25,17 +25,18 @@ extension World {
 
   /// Records the facts from an observation that conditions can query later.
   @inline(__always)
-  private mutating func remember(_ observation: PBFT.Observation, of owner: Principal) {
+  private mutating func recordForConditions(_ observation: PBFT.Observation, of owner: Principal) {
     switch observation {
     // The `where` clause applies only to the `.held` pattern.
-    case .judgedLater(_, let finding),
-      .held(let finding) where finding.rule.isOfReconfiguration:
-      guard case .replica(let replica) = owner, finding.verdict == .refused, !actsAsTwin else {
+    case .judgedLater(_, let ruleResult),
+      .held(let ruleResult) where ruleResult.rule.isReconfigurationRule:
+      guard case .replica(let replica) = owner, ruleResult.verdict == .refused, !actsAsTwin else {
         return
       }
-      runRecord.refusedRules[replica.index].insert(finding.rule)
-    case .executedTentatively(let execution): remember(execution, isRollback: false, at: owner)
-    case .rolledBack(let execution): remember(execution, isRollback: true, at: owner)
+      runRecord.refusedRules[replica.index].insert(ruleResult.rule)
+    case .executedTentatively(let execution):
+      recordTentative(execution, isRollback: false, at: owner)
+    case .rolledBack(let execution): recordTentative(execution, isRollback: true, at: owner)
     case .requested(let request):
       if records.contains(.memory) { runRecord.requests[request.client.index].append(request) }
     case .accepted(let timestamp, let result, _):
@@ -54,28 +55,29 @@ extension World {
   ) {
     switch observation {
     case .requested(let request):
-      invariantChecker.service.requested(request)
+      invariantChecker.service.recordRequest(request)
       if isFaulty(client) {
         // Even if the client withholds the request, a Byzantine replica can obtain and forward it.
-        invariantChecker.linearizability?.sentByFaultyClient(request)
+        invariantChecker.linearizability?.recordFaultyRequest(request)
       } else {
-        invariantChecker.linearizability?.requested(request)
+        invariantChecker.linearizability?.recordRequest(request)
       }
     case .accepted(let timestamp, let result, _):
       reportViolations(
-        invariantChecker.service.accepted(timestamp, result, client), at: .client(client),
+        invariantChecker.service.recordAcceptedResult(timestamp, result, client),
+        at: .client(client),
         &traceEvents)
-      let trusted: String? = isFaulty(client) ? nil : result
-      if let violation = invariantChecker.linearizability?.accepted(
-        trusted, for: RequestName(client, timestamp))
+      let trustedResult: String? = isFaulty(client) ? nil : result
+      if let violation = invariantChecker.linearizability?.recordResult(
+        trustedResult, for: RequestName(client, timestamp))
       {
         guard invariants.contains(.linearizable) else {
           invariantChecker.unreportedViolation = invariantChecker.unreportedViolation ?? violation
           return
         }
-        var found: [Violation] = []
-        invariantChecker.report(violation, &found)
-        reportViolations(found, at: .client(client), &traceEvents)
+        var newViolations: [Violation] = []
+        invariantChecker.report(violation, &newViolations)
+        reportViolations(newViolations, at: .client(client), &traceEvents)
       }
     default: break
     }
@@ -85,8 +87,8 @@ extension World {
   /// for nil, returns ``violations``.
   package func violations(of invariant: Invariant?) -> [Violation] {
     guard let invariant else { return violations }
-    if invariant == .linearizable, let found = invariantChecker.unreportedViolation {
-      return [found]
+    if invariant == .linearizable, let violation = invariantChecker.unreportedViolation {
+      return [violation]
     }
     return violations.filter { $0.invariant == invariant }
   }
@@ -96,8 +98,8 @@ extension World {
   mutating func recordForLinearizability(ofFaultyClient message: Message) {
     guard records.contains(.invariants) else { return }
     switch message {
-    case .request(let request): invariantChecker.linearizability?.sentByFaultyClient(request)
-    case .read(let read): invariantChecker.linearizability?.sentByFaultyClient(read.request)
+    case .request(let request): invariantChecker.linearizability?.recordFaultyRequest(request)
+    case .read(let read): invariantChecker.linearizability?.recordFaultyRequest(read.request)
     default: break
     }
   }
@@ -110,15 +112,16 @@ extension World {
     switch observation {
     case .executed(let n, let index, let request, let result, let skipped):
       if !skipped {
-        invariantChecker.executed(request, at: n, by: replica)
+        invariantChecker.trackMembershipChange(request, at: n, by: replica)
         reportViolations(
-          invariantChecker.service.executed(n, index, request, result, replica),
+          invariantChecker.service.recordRequestExecution(n, index, request, result, replica),
           at: .replica(replica),
           &traceEvents)
       }
     case .executedBatch(let n, let digest):
       reportViolations(
-        invariantChecker.service.executed(n, digest, replica), at: .replica(replica), &traceEvents)
+        invariantChecker.service.recordBatchExecution(n, digest, replica), at: .replica(replica),
+        &traceEvents)
     default: break
     }
   }
@@ -128,28 +131,31 @@ extension World {
     _ observation: PBFT.Observation, of replica: ReplicaID, _ traceEvents: inout [TraceEvent]
   ) {
     switch observation {
-    case .judgedLater(let message, let finding):
-      checkWatermarkInvariant(message, finding, replica, &traceEvents)
+    case .judgedLater(let message, let ruleResult):
+      checkWatermarkInvariant(message, ruleResult, replica, &traceEvents)
     case .phase(let phase, let view, let n, let digest, _):
       reportViolations(
-        invariantChecker.reached(phase, view, n, digest, replica), at: .replica(replica),
+        invariantChecker.recordPhase(phase, view, n, digest, replica), at: .replica(replica),
         &traceEvents)
     case .executedBatch(let n, _)
-    where !invariantChecker.isInWindow(n, of: replica, discards: false):
+    where !invariantChecker.isInWindow(n, of: replica, discardsLog: false):
       reportViolations(
-        invariantChecker.uses(n, replicas[replica.index].view, replica, discards: false),
+        invariantChecker.checkWatermarks(
+          n, replicas[replica.index].view, replica, discardsLog: false),
         at: .replica(replica), &traceEvents)
     case .executedTentatively(let execution):
-      invariantChecker.service.executedTentatively(execution, by: replica)
+      invariantChecker.service.recordTentativeExecution(execution, by: replica)
     case .answeredRead(let request, let result, _):
-      invariantChecker.service.answeredRead(request, result, by: replica)
+      invariantChecker.service.recordReadResult(request, result, by: replica)
     case .stable(let proof, _, _):
       reportViolations(
-        invariantChecker.stable(proof, at: replica), at: .replica(replica), &traceEvents)
-      forget()
-    case .view(_, _, let entrance?):
+        invariantChecker.checkStableCheckpoint(proof, at: replica), at: .replica(replica),
+        &traceEvents)
+      discardOldRecords()
+    case .view(_, _, let viewEntry?):
       reportViolations(
-        invariantChecker.entered(entrance.newView, replica, chosen: entrance.selection.minS),
+        invariantChecker.recordNewView(
+          viewEntry.newView, replica, chosen: viewEntry.selection.minS),
         at: .replica(replica), &traceEvents)
     default: break
     }
@@ -160,7 +166,7 @@ extension World {
   /// It uses the watermarks from before the message, which may have moved h.
   @inline(__always)
   mutating func checkWatermarkInvariant(
-    _ message: Message, _ finding: RuleResult, _ replica: ReplicaID,
+    _ message: Message, _ ruleResult: RuleResult, _ replica: ReplicaID,
     _ traceEvents: inout [TraceEvent]
   ) {
     let n: SequenceNumber
@@ -171,14 +177,15 @@ extension World {
     case .prePrepare(let prePrepare, _): (n, view) = (prePrepare.sequence, prePrepare.view)
     default: return
     }
-    if invariantChecker.isInWindow(n, of: replica, discards: true) { return }
+    if invariantChecker.isInWindow(n, of: replica, discardsLog: true) { return }
     // A message buffered for a later view is checked when that view starts.
-    guard finding.verdict == .accepted || finding.verdict == .kept,
-      finding.rule != .higherViewKept
+    guard ruleResult.verdict == .accepted || ruleResult.verdict == .kept,
+      ruleResult.rule != .higherViewKept
     else { return }
     // With garbage collection disabled, a replica may still accept messages below h.
     reportViolations(
-      invariantChecker.uses(n, view, replica, discards: !rulesOff.contains(.garbageCollection)),
+      invariantChecker.checkWatermarks(
+        n, view, replica, discardsLog: !rulesOff.contains(.garbageCollection)),
       at: .replica(replica), &traceEvents)
   }
 
@@ -194,14 +201,15 @@ extension World {
       case .client(let client): clients[client.index].view
       }
     for violation in violations {
-      let complete: Violation = invariantChecker.service.detected(violation, in: view)
-      emit(.violation(complete), &traceEvents)
+      let violationWithView: Violation = invariantChecker.service.assignView(
+        to: violation, detectedIn: view)
+      emit(.violation(violationWithView), &traceEvents)
     }
   }
 
   /// Lets the invariant checker discard the sequence numbers that every correct replica's low
   /// watermark has passed.
-  private mutating func forget() {
+  private mutating func discardOldRecords() {
     guard !records.contains(.memory) else { return }
     var low = Int.max
     for replica in replicas where !isFaulty(replica.id) { low = min(low, replica.low.number) }

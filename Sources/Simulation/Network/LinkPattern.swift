@@ -43,10 +43,11 @@ public struct MessageFilter: Hashable, Sendable {
   }
 
   func matches(_ kind: Message.Kind, _ view: View?, _ n: SequenceNumber?) -> Bool {
-    (self.kind == nil || self.kind == kind) && Self.holds(views, view) && Self.holds(numbers, n)
+    (self.kind == nil || self.kind == kind) && Self.rangeAllows(views, view)
+      && Self.rangeAllows(numbers, n)
   }
 
-  private static func holds<Value>(_ range: ClosedRange<Value>?, _ value: Value?) -> Bool {
+  private static func rangeAllows<Value>(_ range: ClosedRange<Value>?, _ value: Value?) -> Bool {
     guard let range else { return true }
     return value.map(range.contains) ?? false
   }
@@ -104,11 +105,11 @@ public struct LinkPattern: Hashable, Sendable {
 
   /// Whether the pattern matches this one-way link.
   public func matches(_ link: Link) -> Bool {
-    fits(link.from, link.fromTwin, link.to, link.toTwin)
-      || (bothWays && fits(link.to, link.toTwin, link.from, link.fromTwin))
+    matchesEndpoints(link.from, link.fromTwin, link.to, link.toTwin)
+      || (bothWays && matchesEndpoints(link.to, link.toTwin, link.from, link.fromTwin))
   }
 
-  private func fits(
+  private func matchesEndpoints(
     _ from: Principal, _ fromTwin: Bool, _ to: Principal, _ toTwin: Bool
   ) -> Bool {
     (self.from == nil || self.from == from) && (self.to == nil || self.to == to)

@@ -35,7 +35,7 @@ enum LinkEffect: Hashable, Sendable {
   }
 
   /// A number that identifies the kind of effect, regardless of its amount.
-  var number: Int {
+  var kindID: Int {
     switch self {
     case .delay: 0
     case .jitter: 1
@@ -47,7 +47,7 @@ enum LinkEffect: Hashable, Sendable {
   }
 
   /// Whether the effect stops every matching message.
-  var isTotal: Bool {
+  var blocksAllMessages: Bool {
     switch self {
     case .hold, .cut, .lose(percent: 100): true
     default: false
@@ -69,9 +69,9 @@ enum LinkEffect: Hashable, Sendable {
 struct LinkFault: Hashable, Sendable {
   let command: Command
   let effect: LinkEffect
-  let only: MessageFilter
+  let filter: MessageFilter
   /// Whether the fault affects each link, by link index.
-  var places: [Bool]
+  var affectedLinks: [Bool]
 }
 
 /// The state of all one-way links in the network.
@@ -88,7 +88,7 @@ package struct Links: Hashable, Sendable {
   /// For each link, the combined effect of the faults that apply to all messages.
   private(set) var states: [LinkState]
   /// Whether any fault applies only to certain messages.
-  private var isSelective = false
+  private var hasFilteredFaults = false
 
   init(replicaCount: Int, clientCount: Int, hasAdministrator: Bool = false) {
     self.replicaCount = replicaCount
@@ -103,8 +103,8 @@ package struct Links: Hashable, Sendable {
   /// The number of replicas and clients.
   ///
   /// Twins are not counted, and their indices start at this value.
-  var endCount: Int { replicaCount + clientCount }
-  private var width: Int { endCount + replicaCount }
+  var endpointCount: Int { replicaCount + clientCount }
+  private var endpointCountWithTwins: Int { endpointCount + replicaCount }
 
   @inline(__always)
   func index(of principal: Principal) -> Int {
@@ -114,30 +114,30 @@ package struct Links: Hashable, Sendable {
     }
   }
 
-  private func place(of link: Link) -> Int {
-    let from = index(of: link.from) + (link.fromTwin ? endCount : 0)
-    let to = index(of: link.to) + (link.toTwin ? endCount : 0)
-    return from * width + to
+  private func linkIndex(of link: Link) -> Int {
+    let from = index(of: link.from) + (link.fromTwin ? endpointCount : 0)
+    let to = index(of: link.to) + (link.toTwin ? endpointCount : 0)
+    return from * endpointCountWithTwins + to
   }
 
   /// Returns the link with this index, or nil if both its ends are the same replica or client.
-  func link(at place: Int) -> Link? {
-    let (from, fromTwin) = end(place / width)
-    let (to, toTwin) = end(place % width)
+  func link(at linkIndex: Int) -> Link? {
+    let (from, fromTwin) = endpoint(linkIndex / endpointCountWithTwins)
+    let (to, toTwin) = endpoint(linkIndex % endpointCountWithTwins)
     return from == to ? nil : Link(from, to, fromTwin: fromTwin, toTwin: toTwin)
   }
 
-  private func end(_ index: Int) -> (Principal, isTwin: Bool) {
+  private func endpoint(_ index: Int) -> (Principal, isTwin: Bool) {
     if index < replicaCount { return (.replica(ReplicaID(index)), false) }
-    if hasAdministrator, index == endCount - 1 {
+    if hasAdministrator, index == endpointCount - 1 {
       return (.client(.administrator(after: clientCount - 1)), false)
     }
-    if index < endCount { return (.client(ClientID(index - replicaCount)), false) }
-    return (.replica(ReplicaID(index - endCount)), true)
+    if index < endpointCount { return (.client(ClientID(index - replicaCount)), false) }
+    return (.replica(ReplicaID(index - endpointCount)), true)
   }
 
   /// Returns the combined effect of the faults that apply to all messages on a link.
-  package func state(of link: Link) -> LinkState { states[place(of: link)] }
+  package func state(of link: Link) -> LinkState { states[linkIndex(of: link)] }
 
   /// Returns the combined effect of the faults that apply to this message on a link.
   package func treatment(of message: Message, on link: Link) -> LinkState {
@@ -151,12 +151,13 @@ package struct Links: Hashable, Sendable {
   }
 
   /// Combines a link's unfiltered faults with those whose message filter satisfies `isSelected`.
-  private func state(of link: Link, with isMeant: (MessageFilter) -> Bool) -> LinkState {
-    let place = place(of: link)
-    var state = states[place]
-    guard isSelective else { return state }
+  private func state(of link: Link, with isSelected: (MessageFilter) -> Bool) -> LinkState {
+    let linkIndex = linkIndex(of: link)
+    var state = states[linkIndex]
+    guard hasFilteredFaults else { return state }
     for fault in faults
-    where fault.only != .everything && fault.places[place] && isMeant(fault.only) {
+    where fault.filter != .everything && fault.affectedLinks[linkIndex] && isSelected(fault.filter)
+    {
       fault.effect.apply(to: &state)
     }
     return state
@@ -164,91 +165,99 @@ package struct Links: Hashable, Sendable {
 
   /// Whether a fault completely blocks the link, for all messages or for certain ones.
   func isDown(_ link: Link) -> Bool {
-    let place = place(of: link)
-    return faults.contains { $0.places[place] && $0.effect.isTotal }
+    let linkIndex = linkIndex(of: link)
+    return faults.contains { $0.affectedLinks[linkIndex] && $0.effect.blocksAllMessages }
   }
 
   /// Adds a fault from now on; where a link already has a fault of this kind, the new one replaces it.
   mutating func add(
     _ effect: LinkEffect, only: MessageFilter = .everything, by command: Command,
-    where isMeant: (Link) -> Bool
+    where isSelected: (Link) -> Bool
   ) {
-    let places = states.indices.map { link(at: $0).map(isMeant) ?? false }
+    let affectedLinks = states.indices.map { link(at: $0).map(isSelected) ?? false }
     for index in faults.indices
-    where faults[index].effect.number == effect.number && only.covers(faults[index].only) {
-      for place in places.indices where places[place] { faults[index].places[place] = false }
+    where faults[index].effect.kindID == effect.kindID && only.covers(faults[index].filter) {
+      for linkIndex in affectedLinks.indices where affectedLinks[linkIndex] {
+        faults[index].affectedLinks[linkIndex] = false
+      }
     }
     // A zero effect, such as `lose R1>R2 0%`, is stored only if it overrides an overlapping fault.
     let isException = faults.contains { fault in
-      fault.effect.number == effect.number && fault.only.overlaps(only)
-        && places.indices.contains { places[$0] && fault.places[$0] }
+      fault.effect.kindID == effect.kindID && fault.filter.overlaps(only)
+        && affectedLinks.indices.contains { affectedLinks[$0] && fault.affectedLinks[$0] }
     }
     if effect.amount > 0 || isException {
-      faults.append(LinkFault(command: command, effect: effect, only: only, places: places))
+      faults.append(
+        LinkFault(command: command, effect: effect, filter: only, affectedLinks: affectedLinks))
     }
-    count()
+    recomputeStates()
   }
 
   /// Removes from the matching links each fault whose messages are all covered by the pattern.
   mutating func heal(_ pattern: LinkPattern) {
-    for place in states.indices {
-      guard let link = link(at: place), pattern.matches(link) else { continue }
-      for index in faults.indices where pattern.only.covers(faults[index].only) {
-        faults[index].places[place] = false
+    for linkIndex in states.indices {
+      guard let link = link(at: linkIndex), pattern.matches(link) else { continue }
+      for index in faults.indices where pattern.only.covers(faults[index].filter) {
+        faults[index].affectedLinks[linkIndex] = false
       }
     }
-    count()
+    recomputeStates()
   }
 
   /// Resets the links of a replica's twin to match those of the original.
   mutating func endTwin(of replica: ReplicaID) {
-    for place in states.indices {
-      guard let link = link(at: place) else { continue }
-      let isFromHere = link.fromTwin && link.from == .replica(replica)
-      let isToHere = link.toTwin && link.to == .replica(replica)
-      guard isFromHere || isToHere else { continue }
-      let first = self.place(
+    for linkIndex in states.indices {
+      guard let link = link(at: linkIndex) else { continue }
+      let isFromThisTwin = link.fromTwin && link.from == .replica(replica)
+      let isToThisTwin = link.toTwin && link.to == .replica(replica)
+      guard isFromThisTwin || isToThisTwin else { continue }
+      let originalIndex = self.linkIndex(
         of: Link(
-          link.from, link.to, fromTwin: link.fromTwin && !isFromHere,
-          toTwin: link.toTwin && !isToHere))
-      for index in faults.indices { faults[index].places[place] = faults[index].places[first] }
+          link.from, link.to, fromTwin: link.fromTwin && !isFromThisTwin,
+          toTwin: link.toTwin && !isToThisTwin))
+      for index in faults.indices {
+        faults[index].affectedLinks[linkIndex] = faults[index].affectedLinks[originalIndex]
+      }
     }
-    count()
+    recomputeStates()
   }
 
-  private mutating func count() {
-    faults.removeAll { !$0.places.contains(true) }
-    isSelective = faults.contains { $0.only != .everything }
-    for place in states.indices { states[place] = LinkState() }
-    for fault in faults where fault.only == .everything {
-      for place in states.indices where fault.places[place] {
-        fault.effect.apply(to: &states[place])
+  private mutating func recomputeStates() {
+    faults.removeAll { !$0.affectedLinks.contains(true) }
+    hasFilteredFaults = faults.contains { $0.filter != .everything }
+    for linkIndex in states.indices { states[linkIndex] = LinkState() }
+    for fault in faults where fault.filter == .everything {
+      for linkIndex in states.indices where fault.affectedLinks[linkIndex] {
+        fault.effect.apply(to: &states[linkIndex])
       }
     }
   }
 
   /// The states of all links that do not involve a twin.
   var statesOfFirstCopies: [LinkState] {
-    (0..<endCount).flatMap { states[($0 * width)..<($0 * width + endCount)] }
+    (0..<endpointCount).flatMap {
+      states[($0 * endpointCountWithTwins)..<($0 * endpointCountWithTwins + endpointCount)]
+    }
   }
 
   /// The index and state of each twin link that differs from the original replica's link.
-  var statesOfSecondCopies: [(place: Int, state: LinkState)] {
-    states.indices.compactMap { place in
-      guard let link = link(at: place), link.fromTwin || link.toTwin else { return nil }
-      let first = self.place(of: Link(link.from, link.to))
-      return states[place] == states[first] ? nil : (place, states[place])
+  var statesOfSecondCopies: [(linkIndex: Int, state: LinkState)] {
+    states.indices.compactMap { linkIndex in
+      guard let link = link(at: linkIndex), link.fromTwin || link.toTwin else { return nil }
+      let originalIndex = self.linkIndex(of: Link(link.from, link.to))
+      return states[linkIndex] == states[originalIndex] ? nil : (linkIndex, states[linkIndex])
     }
   }
 
   /// The links that have a fault on all their messages, excluding the links of twins.
-  var faulty: [(from: Principal, to: Principal, state: LinkState)] {
+  var faultyLinks: [(from: Principal, to: Principal, state: LinkState)] {
     guard areFaulty else { return [] }
-    return states.indices.compactMap { place in
-      guard states[place].isFaulty, let link = link(at: place), !link.fromTwin, !link.toTwin else {
+    return states.indices.compactMap { linkIndex in
+      guard states[linkIndex].isFaulty, let link = link(at: linkIndex), !link.fromTwin, !link.toTwin
+      else {
         return nil
       }
-      return (link.from, link.to, states[place])
+      return (link.from, link.to, states[linkIndex])
     }
   }
 }

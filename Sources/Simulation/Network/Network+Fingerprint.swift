@@ -8,7 +8,7 @@ extension Envelope: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(id, message, from, to, sent, due, heldByLink, toTwin)
     // The first hash layout omits `fromTwin`, and saved sessions depend on that.
-    if fromTwin, !fingerprint.usesFirstLayout { fingerprint.combine(1) }
+    if fromTwin, !fingerprint.usesLegacyLayout { fingerprint.combine(1) }
   }
 }
 
@@ -22,7 +22,7 @@ extension PendingEvent: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
     switch self {
     case .delivery(let envelope): fingerprint.combine(0, envelope)
-    case .alarm(let alarm): fingerprint.combine(1, alarm)
+    case .alarm(let timer): fingerprint.combine(1, timer)
     case .load(let instant): fingerprint.combine(2, instant)
     }
   }
@@ -47,9 +47,10 @@ extension Links: Fingerprintable {
     // Fault-free links are all identical, so their states need not be hashed.
     if isFaulty { fingerprint.combine(firstCopies) }
     guard areFaulty else { return }
-    for (place, state) in statesOfSecondCopies { fingerprint.combine(place, state) }
-    for fault in faults where fault.only != .everything {
-      fingerprint.combine(fault.effect.number, fault.effect.amount, fault.only, fault.places)
+    for (linkIndex, state) in statesOfSecondCopies { fingerprint.combine(linkIndex, state) }
+    for fault in faults where fault.filter != .everything {
+      fingerprint.combine(
+        fault.effect.kindID, fault.effect.amount, fault.filter, fault.affectedLinks)
     }
   }
 }
@@ -57,8 +58,9 @@ extension Links: Fingerprintable {
 extension RandomStreams: Fingerprintable {
   func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(latency, loss, timers)
-    for (place, stream) in [jitter, duplication, votes, clocks].enumerated() where stream.isDrawn {
-      fingerprint.combine(place, stream.source)
+    for (index, stream) in [jitter, duplication, votes, clocks].enumerated()
+    where stream.hasBeenUsed {
+      fingerprint.combine(index, stream.source)
     }
   }
 }
@@ -74,6 +76,6 @@ extension Twin: Fingerprintable {
   func combine(into fingerprint: inout Fingerprint) {
     if let replica { fingerprint.combine(replica) }
     if let anyNode { fingerprint.combine(anyNode) }
-    fingerprint.combine(first, second)
+    fingerprint.combine(firstGroup, secondGroup)
   }
 }

@@ -17,24 +17,26 @@ extension World {
     links.faults.map { fault in
       NetworkFault(
         command: fault.command,
-        links: fault.places.indices.compactMap { place in
-          guard fault.places[place], let link = links.link(at: place) else { return nil }
-          return isThere(link) ? link : nil
+        links: fault.affectedLinks.indices.compactMap { linkIndex in
+          guard fault.affectedLinks[linkIndex], let link = links.link(at: linkIndex) else {
+            return nil
+          }
+          return endpointsExist(link) ? link : nil
         })
     }
       + machines.compactMap { replica in
-        let own = settings(of: replica).viewChangeTimeout
-        return own == settings.viewChangeTimeout
-          ? nil : NetworkFault(command: .timeout(replica, own), links: [])
+        let timeout = settings(of: replica).viewChangeTimeout
+        return timeout == settings.viewChangeTimeout
+          ? nil : NetworkFault(command: .timeout(replica, timeout), links: [])
       }
   }
 
   /// Whether both ends of the link exist; a twin exists only while it is running.
-  private func isThere(_ link: Link) -> Bool {
-    func runs(_ end: Principal, _ isTwin: Bool) -> Bool {
+  private func endpointsExist(_ link: Link) -> Bool {
+    func exists(_ end: Principal, _ isTwin: Bool) -> Bool {
       guard isTwin, case .replica(let replica) = end else { return true }
       return twins[replica.index] != nil
     }
-    return runs(link.from, link.fromTwin) && runs(link.to, link.toTwin)
+    return exists(link.from, link.fromTwin) && exists(link.to, link.toTwin)
   }
 }

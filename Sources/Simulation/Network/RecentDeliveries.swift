@@ -21,14 +21,14 @@ struct RecentDeliveries: Sendable {
   }
 
   /// The stored messages, in order of delivery.
-  var copies: [Envelope] { Array(ring[oldest...] + ring[..<oldest]) }
+  var envelopes: [Envelope] { Array(ring[oldest...] + ring[..<oldest]) }
 }
 
 extension RecentDeliveries: Equatable {
   /// Two buffers are equal if they hold the same messages in the same order, wherever their rings
   /// start.
-  static func == (one: RecentDeliveries, other: RecentDeliveries) -> Bool {
-    one.oldest == other.oldest ? one.ring == other.ring : one.copies == other.copies
+  static func == (lhs: RecentDeliveries, rhs: RecentDeliveries) -> Bool {
+    lhs.oldest == rhs.oldest ? lhs.ring == rhs.ring : lhs.envelopes == rhs.envelopes
   }
 }
 

@@ -15,23 +15,23 @@ struct SentMessageLog: Equatable, Sendable {
     let sequence: Int32
 
     init(_ message: Message, on link: Link) {
-      from = Self.number(link.from, link.fromTwin)
-      to = Self.number(link.to, link.toTwin)
+      from = Self.encode(link.from, link.fromTwin)
+      to = Self.encode(link.to, link.toTwin)
       kind = message.kind
-      view = message.view.map(Self.number) ?? -1
+      view = message.view.map(Self.encode) ?? -1
       sequence = Int32(clamping: message.sequence?.number ?? -1)
     }
 
-    private static func number(_ view: View) -> Int32 {
-      Int32(min(view.epoch, 0x7F) << 24 | min(max(view.place, 0), 0xFF_FFFF))
+    private static func encode(_ view: View) -> Int32 {
+      Int32(min(view.epoch, 0x7F) << 24 | min(max(view.numberInEpoch, 0), 0xFF_FFFF))
     }
 
-    private static func number(_ principal: Principal, _ isTwin: Bool) -> UInt16 {
-      UInt16(principal.word) | (isTwin ? 0x8000 : 0)
+    private static func encode(_ principal: Principal, _ isTwin: Bool) -> UInt16 {
+      UInt16(principal.encodedID) | (isTwin ? 0x8000 : 0)
     }
 
     private static func principal(_ number: UInt16) -> Principal {
-      Principal(word: Int(number & 0x7FFF))
+      Principal(encodedID: Int(number & 0x7FFF))
     }
 
     private var link: Link {
@@ -56,17 +56,17 @@ struct SentMessageLog: Equatable, Sendable {
   /// A running count of the sent messages that match a pattern.
   struct Count: Sendable {
     let pattern: LinkPattern
-    private(set) var number = 0
+    private(set) var matchCount = 0
     /// The number of log rows examined so far.
-    private var seen = 0
+    private var scannedRowCount = 0
 
     init(of pattern: LinkPattern) { self.pattern = pattern }
 
     /// Adds the matching messages that were sent since the last update.
-    mutating func goOn(through copies: SentMessageLog) {
-      while seen < copies.rows.count {
-        if copies.rows[seen].matches(pattern) { number += 1 }
-        seen += 1
+    mutating func update(from log: SentMessageLog) {
+      while scannedRowCount < log.rows.count {
+        if log.rows[scannedRowCount].matches(pattern) { matchCount += 1 }
+        scannedRowCount += 1
       }
     }
   }
@@ -77,14 +77,14 @@ struct SentMessageLog: Equatable, Sendable {
 /// Each evaluation examines only the newly sent messages. The counts are valid for one forward run,
 /// so create a new instance after going back in time.
 struct SentMessageCounts: Sendable {
-  private var ofSent: [SentMessageLog.Count] = []
+  private var counters: [SentMessageLog.Count] = []
 
   /// Returns the number of sent messages that match a pattern.
-  mutating func count(_ pattern: LinkPattern, in copies: SentMessageLog) -> Int {
-    let place = ofSent.firstIndex { $0.pattern == pattern } ?? ofSent.count
-    if place == ofSent.count { ofSent.append(SentMessageLog.Count(of: pattern)) }
-    ofSent[place].goOn(through: copies)
-    return ofSent[place].number
+  mutating func count(_ pattern: LinkPattern, in log: SentMessageLog) -> Int {
+    let index = counters.firstIndex { $0.pattern == pattern } ?? counters.count
+    if index == counters.count { counters.append(SentMessageLog.Count(of: pattern)) }
+    counters[index].update(from: log)
+    return counters[index].matchCount
   }
 }
 

@@ -20,9 +20,9 @@ extension World {
     case .partition(let groups): try checkPartition(groups)
     case .timeout(let replica, let duration):
       try check(.replica(replica))
-      var own = settings
-      own.viewChangeTimeout = duration
-      if let problem = own.problem { throw CommandError(problem) }
+      var newSettings = settings
+      newSettings.viewChangeTimeout = duration
+      if let problem = newSettings.problem { throw CommandError(problem) }
     default: break
     }
   }
@@ -52,11 +52,12 @@ extension World {
     }
     var seen: [Principal] = []
     for group in groups {
-      for (place, member) in group.enumerated() {
+      for (index, member) in group.enumerated() {
         try check(member)
         // A client, unlike a replica, may be listed in several groups.
-        let isBridge = if case .client = member { !group[..<place].contains(member) } else { false }
-        guard isBridge || !seen.contains(member) else {
+        let isClientNewToGroup =
+          if case .client = member { !group[..<index].contains(member) } else { false }
+        guard isClientNewToGroup || !seen.contains(member) else {
           throw CommandError(
             "\(member) is named twice",
             help: "put each replica in only one group, and do not repeat a name within a group")

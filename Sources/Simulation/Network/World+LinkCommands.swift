@@ -4,7 +4,7 @@ internal import PBFT
 extension World {
   /// Applies a validated network command.
   mutating func performOnLinks(_ command: Command, _ traceEvents: inout [TraceEvent]) {
-    let before = links
+    let oldLinks = links
     switch command {
     case .delay(let pattern, let duration): add(.delay(duration), pattern, command)
     case .jitter(let pattern, let duration): add(.jitter(duration), pattern, command)
@@ -14,14 +14,14 @@ extension World {
     case .duplicateLink(let pattern, let percent):
       add(.duplicate(percent: percent), pattern, command)
     case .partition(let groups):
-      links.add(.cut, by: command) { !Self.isJoined($0, in: groups) }
+      links.add(.cut, by: command) { !Self.isWithinOneGroup($0, in: groups) }
     case .timeout(let replica, let duration): setTimeout(of: replica, to: duration, &traceEvents)
     case .heal(let pattern): return heal(pattern, command, &traceEvents)
     default: break
     }
     emit(.fault(command), &traceEvents)
     // A command such as `lose R1>R2 0%` can also restore a link.
-    reconnect(since: before, &traceEvents)
+    reconnect(since: oldLinks, &traceEvents)
   }
 
   private mutating func add(_ effect: LinkEffect, _ pattern: LinkPattern, _ command: Command) {
@@ -41,51 +41,55 @@ extension World {
       }
     }
     let pattern = pattern ?? LinkPattern(from: nil, to: nil)
-    let before = links
+    let oldLinks = links
     links.heal(pattern)
     emit(.fault(command), &traceEvents)
-    for (place, pending) in eventQueue.all {
+    for (slot, pending) in eventQueue.all {
       if case .delivery(let envelope) = pending, envelope.heldByLink, envelope.isHeld,
         pattern.matches(envelope),
         !links.treatment(of: envelope.message, on: envelope.link).isHeld
       {
-        release(at: place, envelope, &traceEvents)
+        release(at: slot, envelope, &traceEvents)
       }
     }
-    reconnect(since: before, &traceEvents)
+    reconnect(since: oldLinks, &traceEvents)
   }
 
   /// Sends a `reconnected` event to both replicas of each link that has come back up.
-  private mutating func reconnect(since before: Links, _ traceEvents: inout [TraceEvent]) {
-    for one in machines {
-      for other in machines where other > one {
-        let (a, b) = (Principal.replica(one), Principal.replica(other))
-        let both = [Link(a, b), Link(b, a)]
-        guard both.contains(where: { before.isDown($0) && !links.isDown($0) }) else { continue }
-        let isWhole = !both.contains { links.isDown($0) }
-        for (end, peer) in [(one, other), (other, one)] where !isCrashed(end) {
-          step(.reconnected(peer, isWhole: isWhole), at: end)
+  private mutating func reconnect(since oldLinks: Links, _ traceEvents: inout [TraceEvent]) {
+    for first in machines {
+      for second in machines where second > first {
+        let (a, b) = (Principal.replica(first), Principal.replica(second))
+        let bothDirections = [Link(a, b), Link(b, a)]
+        guard bothDirections.contains(where: { oldLinks.isDown($0) && !links.isDown($0) }) else {
+          continue
+        }
+        let isUpBothWays = !bothDirections.contains { links.isDown($0) }
+        for (end, peer) in [(first, second), (second, first)] where !isCrashed(end) {
+          step(.reconnected(peer, isWhole: isUpBothWays), at: end)
           applyEffects(of: .replica(end), &traceEvents)
         }
       }
     }
-    if hasTwins, !settings.restores(.secondCopyIgnoringChanges) {
-      reconnectTwins(since: before, &traceEvents)
+    if hasTwins, !settings.usesLegacy(.secondCopyIgnoringChanges) {
+      reconnectTwins(since: oldLinks, &traceEvents)
     }
   }
 
   /// Sends a `reconnected` event to each twin whose own link to a peer has come back up.
-  private mutating func reconnectTwins(since before: Links, _ traceEvents: inout [TraceEvent]) {
+  private mutating func reconnectTwins(since oldLinks: Links, _ traceEvents: inout [TraceEvent]) {
     for replica in machines where hasTwin(replica) {
-      for peer in machines where peer != replica && talks(.replica(peer), to: replica, isTwin: true)
-      {
-        let both: [Link] = [
+      for peer in machines
+      where peer != replica && isConnected(.replica(peer), to: replica, isTwin: true) {
+        let bothDirections: [Link] = [
           Link(.replica(replica), .replica(peer), fromTwin: true, toTwin: false),
           Link(.replica(peer), .replica(replica), fromTwin: false, toTwin: true),
         ]
-        guard both.contains(where: { before.isDown($0) && !links.isDown($0) }) else { continue }
+        guard bothDirections.contains(where: { oldLinks.isDown($0) && !links.isDown($0) }) else {
+          continue
+        }
         stepTwin(
-          .reconnected(peer, isWhole: !both.contains { links.isDown($0) }), at: replica,
+          .reconnected(peer, isWhole: !bothDirections.contains { links.isDown($0) }), at: replica,
           &traceEvents
         )
       }
@@ -95,7 +99,7 @@ extension World {
   /// Whether both ends of a link are in a common group of the partition.
   ///
   /// An unlisted replica belongs to the first group, and an unlisted client belongs to all groups.
-  private static func isJoined(_ link: Link, in groups: [[Principal]]) -> Bool {
+  private static func isWithinOneGroup(_ link: Link, in groups: [[Principal]]) -> Bool {
     func belongs(_ principal: Principal, to group: Int) -> Bool {
       if groups[group].contains(principal) { return true }
       if groups.contains(where: { $0.contains(principal) }) { return false }
@@ -110,23 +114,23 @@ extension World {
   private mutating func setTimeout(
     of replica: ReplicaID, to duration: Duration, _ traceEvents: inout [TraceEvent]
   ) {
-    var own = settings
-    own.viewChangeTimeout = duration
+    var replicaSettings = settings
+    replicaSettings.viewChangeTimeout = duration
     if usesOtherProtocol {
-      nodes[replica.index].node.use(own, into: &pendingEffects)
+      nodes[replica.index].node.use(replicaSettings, into: &pendingEffects)
       // A crashed replica keeps the setting for its restart, and sets no timer.
       if isCrashed(replica) { pendingEffects.removeAll() }
       applyEffects(of: .replica(replica), &traceEvents)
-      return updateTwin(of: replica, to: own, &traceEvents)
+      return updateTwin(of: replica, to: replicaSettings, &traceEvents)
     }
-    replicas[replica.index].use(own)
-    twins[replica.index]?.replica?.use(own)
+    replicas[replica.index].use(replicaSettings)
+    twins[replica.index]?.replica?.use(replicaSettings)
   }
 
   /// Returns the cluster's settings with this replica's own view-change timeout (§4.4).
   func settings(of replica: ReplicaID) -> Settings {
-    var own = settings
-    own.viewChangeTimeout = allReplicas.baseTimeout(of: replica)
-    return own
+    var replicaSettings = settings
+    replicaSettings.viewChangeTimeout = allReplicas.baseTimeout(of: replica)
+    return replicaSettings
   }
 }

@@ -7,7 +7,7 @@ extension World {
     _ message: Message, from: Principal, _ traceEvents: inout [TraceEvent]
   ) {
     // Only an administrator can change the members, so without one every machine is a recipient.
-    guard case .replica(let own) = from, byzantineMask == 0, !hasTwins, !links.hasAdministrator
+    guard case .replica(let sender) = from, byzantineMask == 0, !hasTwins, !links.hasAdministrator
     else {
       for other in broadcastRecipients(to: message, of: from) where .replica(other) != from {
         send(message, from: from, to: .replica(other), isBroadcast: true, &traceEvents)
@@ -15,7 +15,7 @@ extension World {
       return
     }
     // Fast path: without adversaries or twins, messages go straight onto the links.
-    for index in 0..<links.replicaCount where index != own.index {
+    for index in 0..<links.replicaCount where index != sender.index {
       transmitOne(
         message, from: from, to: .replica(ReplicaID(index)), after: Duration(microseconds: 0),
         toTwin: false, &traceEvents)
@@ -27,7 +27,7 @@ extension World {
   private func broadcastRecipients(to message: Message, of from: Principal) -> [ReplicaID] {
     if !canChangeMembers || message.kind == .epoch { return machines }
     return switch from {
-    case .replica(let replica): acting(replica).settings.members.replicas
+    case .replica(let replica): activeCopy(of: replica).settings.members.replicas
     // After more than two retries, a client tries every machine, not only the members that it
     // knows.
     case .client(let client):
@@ -41,15 +41,15 @@ extension World {
     _ message: Message, from: Principal, to: Principal, isBroadcast: Bool = false,
     _ traceEvents: inout [TraceEvent]
   ) {
-    guard isInWorld(to) else { return }
-    if hasTwins, !isHeard(from, by: to) { return }
+    guard participantExists(to) else { return }
+    if hasTwins, !activeCopyCanSend(from: from, to: to) { return }
     if byzantineMask != 0, case .replica(let replica) = from, misbehaves(replica) {
       sendThroughAdversaries(message, of: replica, to: to, author: nil, &traceEvents)
       return
     }
-    if case .client(let client) = from, let misconduct = clientFaults[client.index] {
+    if case .client(let client) = from, let fault = clientFaults[client.index] {
       sendFromFaultyClient(
-        message, misconduct, from: client, to: to, isBroadcast: isBroadcast, &traceEvents)
+        message, fault, from: client, to: to, isBroadcast: isBroadcast, &traceEvents)
       return
     }
     transmit(message, from: from, to: to, &traceEvents)
@@ -61,12 +61,12 @@ extension World {
     _ message: Message, from: Principal, to: Principal,
     after delay: Duration = Duration(microseconds: 0), _ traceEvents: inout [TraceEvent]
   ) {
-    guard isInWorld(to) else { return }
+    guard participantExists(to) else { return }
     if case .client(let client) = from, isFaulty(client) {
       recordForLinearizability(ofFaultyClient: message)
     }
     if hasTwins {
-      for toTwin in copies(of: to, hearing: from) {
+      for toTwin in copies(of: to, reachableFrom: from) {
         transmitOne(message, from: from, to: to, after: delay, toTwin: toTwin, &traceEvents)
       }
     } else {
@@ -81,7 +81,7 @@ extension World {
   ) {
     lastMessageID += 1
     let id = lastMessageID
-    assignDigestLetter(message)
+    assignRequestLabel(message)
     let fromTwin = isFromTwin(from)
     if records.contains(.memory) {
       runRecord.sent.add(message, on: Link(from, to, fromTwin: fromTwin, toTwin: toTwin))
@@ -98,10 +98,10 @@ extension World {
 
   /// Transmits a message subject to link faults, which may drop, delay, hold or duplicate it.
   private mutating func transmit(
-    _ whole: Envelope, _ latency: Int, _ traceEvents: inout [TraceEvent]
+    _ original: Envelope, _ latency: Int, _ traceEvents: inout [TraceEvent]
   ) {
-    let (id, message, from, to) = (whole.id, whole.message, whole.from, whole.to)
-    let link = links.treatment(of: message, on: whole.link)
+    let (id, message, from, to) = (original.id, original.message, original.from, original.to)
+    let link = links.treatment(of: message, on: original.link)
     let isLost = link.lossPercent > 0 && randomStreams.loss.below(100) < link.lossPercent
     if link.isCut || isLost {
       emit(.send(id: id, message, from: from, to: to, arrives: nil), &traceEvents)
@@ -116,7 +116,7 @@ extension World {
     let due = link.isHeld ? nil : now + Duration(microseconds: latency)
     let envelope = Envelope(
       message: message, id: id, sent: now, due: due, from: from, to: to, heldByLink: link.isHeld,
-      toTwin: whole.toTwin, fromTwin: whole.fromTwin)
+      toTwin: original.toTwin, fromTwin: original.fromTwin)
     eventQueue.add(envelope)
     emit(.send(id: id, message, from: from, to: to, arrives: due), &traceEvents)
     // A held message is not duplicated; it is delivered once, when the link is healed.
@@ -125,10 +125,12 @@ extension World {
     else {
       return
     }
-    let (least, most) = (configuration.leastLatency, configuration.mostLatency)
-    let drawn = randomStreams.duplication.below(most.microseconds - least.microseconds + 1)
-    let second = Duration(microseconds: least.microseconds + drawn + link.delay.microseconds)
-    copy(envelope, due: now + second, &traceEvents)
+    let (minLatency, maxLatency) = (configuration.leastLatency, configuration.mostLatency)
+    let randomOffset = randomStreams.duplication.below(
+      maxLatency.microseconds - minLatency.microseconds + 1)
+    let duplicateLatency = Duration(
+      microseconds: minLatency.microseconds + randomOffset + link.delay.microseconds)
+    scheduleDuplicate(envelope, due: now + duplicateLatency, &traceEvents)
   }
 
   /// Whether the current sender is the replica's twin rather than the original.
@@ -140,7 +142,7 @@ extension World {
 
   /// Whether the replica or client exists; a forged request may name a nonexistent client.
   @inline(__always)
-  private func isInWorld(_ principal: Principal) -> Bool {
+  private func participantExists(_ principal: Principal) -> Bool {
     switch principal {
     case .replica(let replica): replica.index < links.replicaCount
     case .client(let client): client.index < clients.count
@@ -150,14 +152,15 @@ extension World {
   /// Returns a random message latency in microseconds, excluding delays from link faults.
   @inline(__always)
   mutating func drawLatency() -> Int {
-    let least = configuration.leastLatency.microseconds
-    return least + randomStreams.latency.below(configuration.mostLatency.microseconds - least + 1)
+    let minLatency = configuration.leastLatency.microseconds
+    return minLatency
+      + randomStreams.latency.below(configuration.mostLatency.microseconds - minLatency + 1)
   }
 
   /// Assigns the next display label (A, B and so on) to a digest that is proposed for the first
   /// time.
   @inline(__always)
-  mutating func assignDigestLetter(_ message: Message) {
+  mutating func assignRequestLabel(_ message: Message) {
     guard records.contains(.memory) else { return }
     let proposed: Digest
     switch message {
@@ -167,6 +170,6 @@ extension World {
       proposed = digest
     default: return
     }
-    if proposed != Batch.null.digest { runRecord.letters.insert(proposed) }
+    if proposed != Batch.null.digest { runRecord.requestLabels.insert(proposed) }
   }
 }

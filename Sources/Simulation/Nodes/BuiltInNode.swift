@@ -16,7 +16,7 @@ protocol BuiltInNode: Node {
   func loggedBatches(after n: SequenceNumber) -> [(sequence: SequenceNumber, batch: Batch)]
 
   /// How long the replica currently waits for its leader.
-  var wait: Duration { get }
+  var electionTimeout: Duration { get }
 
   /// Returns the promises and accepted entries that the replica would forget by restarting from
   /// this disk.
@@ -28,12 +28,12 @@ extension Node {
   var builtIn: (any BuiltInNode)? { self as? any BuiltInNode }
 
   /// The summary, limited to the last `count` sequence numbers.
-  func portrait(ofLast count: Int) -> NodeSummary {
+  func truncatedSummary(ofLast count: Int) -> NodeSummary {
     if let builtIn { return builtIn.summary(ofLast: count) }
-    let whole: NodeSummary = portrait
+    let fullSummary: NodeSummary = portrait
     return NodeSummary(
-      leads: whole.leads, role: whole.role, columns: whole.columns,
-      numbers: whole.numbers.suffix(count))
+      leads: fullSummary.leads, role: fullSummary.role, columns: fullSummary.columns,
+      numbers: fullSummary.numbers.suffix(count))
   }
 
   /// The summary's row for one sequence number; nil if the log has no entry there.

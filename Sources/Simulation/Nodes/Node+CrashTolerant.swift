@@ -6,11 +6,12 @@ extension ViewstampedReplica: Node, BuiltInNode {
 
   public init(
     restoring disk: StableStorage, as id: ReplicaID, settings: Settings, signer: Signer,
-    telling tells: ReportingOptions
+    telling reporting: ReportingOptions
   ) {
     self.init(
-      restoring: disk.benign ?? CrashTolerantDisk(), as: id, settings: settings, signer: signer,
-      telling: tells)
+      restoring: disk.crashTolerant ?? CrashTolerantDisk(), as: id, settings: settings,
+      signer: signer,
+      telling: reporting)
   }
 
   /// The replica's view, and whether its status is normal.
@@ -30,16 +31,18 @@ extension ViewstampedReplica: Node, BuiltInNode {
 
   func summary(ofLast count: Int) -> NodeSummary {
     NodeSummary(
-      leads: leads, role: role, columns: ["log", "committed", "exec"],
+      leads: isLeader, role: role, columns: ["log", "committed", "exec"],
       numbers: entries.indices.suffix(count).compactMap { row(at: SequenceNumber($0 + 1)) })
   }
 
   func row(at n: SequenceNumber) -> NodeSummary.LogRow? {
-    guard n > .zero, n <= end else { return nil }
-    let tally: NodeSummary.Cell = .tally(have: holders(of: n), need: settings.needs.prepares)
+    guard n > .zero, n <= logEnd else { return nil }
+    let tally: NodeSummary.Cell = .tally(
+      have: acknowledgementCount(for: n), need: settings.needs.prepares)
     return NodeSummary.LogRow(
       n, entries[n.number - 1].digest,
-      n <= executed ? [.reached, .reached, .reached] : [.reached, leads ? tally : .empty, .empty])
+      n <= executed
+        ? [.reached, .reached, .reached] : [.reached, isLeader ? tally : .empty, .empty])
   }
 
   func loggedBatches(after n: SequenceNumber) -> [(sequence: SequenceNumber, batch: Batch)] {
@@ -54,11 +57,12 @@ extension PaxosReplica: Node, BuiltInNode {
 
   public init(
     restoring disk: StableStorage, as id: ReplicaID, settings: Settings, signer: Signer,
-    telling tells: ReportingOptions
+    telling reporting: ReportingOptions
   ) {
     self.init(
-      restoring: disk.benign ?? CrashTolerantDisk(), as: id, settings: settings, signer: signer,
-      telling: tells)
+      restoring: disk.crashTolerant ?? CrashTolerantDisk(), as: id, settings: settings,
+      signer: signer,
+      telling: reporting)
   }
 
   /// The promised ballot, which counts as active unless the replica is a candidate.
@@ -69,7 +73,7 @@ extension PaxosReplica: Node, BuiltInNode {
 
   func summary(ofLast count: Int) -> NodeSummary {
     NodeSummary(
-      leads: leads, role: role.word, columns: ["accepted", "chosen", "exec"],
+      leads: isLeader, role: role.word, columns: ["accepted", "chosen", "exec"],
       numbers: entries.suffix(count).map(row))
   }
 
@@ -88,11 +92,11 @@ extension PaxosReplica: Node, BuiltInNode {
   }
 
   func loggedBatches(after n: SequenceNumber) -> [(sequence: SequenceNumber, batch: Batch)] {
-    entries[firstPlace(from: n.next)...].map { ($0.sequence, $0.batch) }
+    entries[firstEntryIndex(from: n.next)...].map { ($0.sequence, $0.batch) }
   }
 
   func commitments(missingFrom disk: StableStorage) -> [RuleResult] {
-    disk.forgotten(by: self)
+    disk.forgottenPromises(of: self)
   }
 }
 

@@ -12,7 +12,7 @@ public protocol Node: Equatable, Fingerprintable, Sendable {
   /// Creates a replica from the contents of its disk, which is empty at the first start.
   init(
     restoring disk: StableStorage, as id: ReplicaID, settings: Settings, signer: Signer,
-    telling tells: ReportingOptions)
+    telling reporting: ReportingOptions)
 
   /// Handles a message that arrives over a link, appends the resulting effects and returns the
   /// verdict on the message.
@@ -108,7 +108,7 @@ public struct AnyNode: Sendable {
 }
 
 extension AnyNode: Equatable {
-  public static func == (one: AnyNode, other: AnyNode) -> Bool { one.node.isEqual(to: other.node) }
+  public static func == (lhs: AnyNode, rhs: AnyNode) -> Bool { lhs.node.isEqual(to: rhs.node) }
 }
 
 extension AnyNode: Fingerprintable {

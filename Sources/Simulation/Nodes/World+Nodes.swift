@@ -16,11 +16,11 @@ extension World {
 
   /// The invariants that are checked under this cluster's protocol and settings.
   public var invariants: [Invariant] {
-    Invariant.allCases.filter { $0.isOf(`protocol`) && $0.isChecked(under: settings) }
+    Invariant.allCases.filter { $0.applies(to: `protocol`) && $0.isChecked(under: settings) }
   }
 
   /// The error message for a feature that is unavailable under a protocol other than PBFT.
-  public var refusalForGuests: String {
+  public var pbftOnlyMessage: String {
     "this feature is available only for PBFT, and this cluster runs \(protocolName)"
   }
 
@@ -58,7 +58,7 @@ extension World {
   }
 
   /// Returns a replica's current view-change timeout, including back-off.
-  public func wait(of replica: ReplicaID) -> Duration {
+  public func currentTimeout(of replica: ReplicaID) -> Duration {
     allReplicas.currentTimeout(of: replica) ?? settings.viewChangeTimeout
   }
 
@@ -75,7 +75,7 @@ extension World {
     if usesOtherProtocol {
       nodes[replica.index].node.step(event, into: &pendingEffects)
     } else {
-      if !skews.isEmpty { moveClock(of: replica) }
+      if !skews.isEmpty { updateClock(of: replica) }
       replicas[replica.index].step(event, into: &pendingEffects)
     }
   }
@@ -91,16 +91,16 @@ extension World {
   func checkProtocolSupport(_ command: Command) throws(CommandError) {
     guard command.isUnsupported(in: self) else { return }
     throw CommandError(
-      refusalForGuests,
+      pbftOnlyMessage,
       help: "crashes, restarts and network faults work with every protocol")
   }
 
   /// Throws if the condition refers to a feature that the cluster's protocol lacks.
   func checkProtocol(_ condition: Condition) throws(CommandError) {
     guard condition.isUnsupported(in: self) else { return }
-    if let known = `protocol` { throw known.refusal(of: condition) }
+    if let builtInProtocol = `protocol` { throw builtInProtocol.unsupportedError(for: condition) }
     throw CommandError(
-      refusalForGuests,
+      pbftOnlyMessage,
       help: "use a condition on executed requests, accepted results or sent messages")
   }
 }
@@ -124,7 +124,7 @@ extension Condition {
 extension ReplicationProtocol {
   /// Returns the error for a condition that this protocol does not support, with a suggested
   /// alternative.
-  fileprivate func refusal(of condition: Condition) -> CommandError {
+  fileprivate func unsupportedError(for condition: Condition) -> CommandError {
     let phases = Phase.all(in: self).filter { $0 != .empty }.map(\.word).joined(separator: ", ")
     switch condition {
     case .phase(let phase, _, _, _):

@@ -55,8 +55,8 @@ extension ParticipantArray: ReplicaCollection where Member == Replica {
   func state(of replica: ReplicaID) -> Snapshot { self[replica.index].state }
 
   func viewStatus(of replica: ReplicaID) -> ViewStatus? {
-    let own: Replica = self[replica.index]
-    return ViewStatus(own.view, isActive: own.isActive)
+    let pbftReplica: Replica = self[replica.index]
+    return ViewStatus(pbftReplica.view, isActive: pbftReplica.isActive)
   }
 
   func baseTimeout(of replica: ReplicaID) -> Duration {
@@ -71,7 +71,9 @@ extension ParticipantArray: ReplicaCollection where Member == Replica {
   }
 
   func epochSigner(of replica: ReplicaID) -> Signer? { self[replica.index].signer }
-  func servesSuccessors(_ replica: ReplicaID) -> Bool { self[replica.index].successors != nil }
+  func servesSuccessors(_ replica: ReplicaID) -> Bool {
+    self[replica.index].successorsWithState != nil
+  }
 
   func hasReached(
     _ milestone: Milestone, _ n: SequenceNumber, at replica: ReplicaID,
@@ -81,9 +83,9 @@ extension ParticipantArray: ReplicaCollection where Member == Replica {
   }
 
   func proposals(of replica: ReplicaID, in protocol: ReplicationProtocol?) -> [Proposal] {
-    let own: Replica = self[replica.index]
-    return own.log.slots.compactMap { slot in
-      slot.prePrepare.map { (slot.sequence, $0.digest, slot.phase(in: own.settings)) }
+    let pbftReplica: Replica = self[replica.index]
+    return pbftReplica.log.slots.compactMap { slot in
+      slot.prePrepare.map { (slot.sequence, $0.digest, slot.phase(in: pbftReplica.settings)) }
     }
   }
 
@@ -114,7 +116,9 @@ extension [AnyNode]: ReplicaCollection {
     self[replica.index].node.settings.viewChangeTimeout
   }
 
-  func currentTimeout(of replica: ReplicaID) -> Duration? { self[replica.index].node.builtIn?.wait }
+  func currentTimeout(of replica: ReplicaID) -> Duration? {
+    self[replica.index].node.builtIn?.electionTimeout
+  }
   func lowWatermark(of replica: ReplicaID) -> SequenceNumber? { nil }
   func stableCheckpoint(of replica: ReplicaID) -> SequenceNumber? { nil }
   func epochSigner(of replica: ReplicaID) -> Signer? { nil }
@@ -132,17 +136,17 @@ extension [AnyNode]: ReplicaCollection {
 
   func proposals(of replica: ReplicaID, in protocol: ReplicationProtocol?) -> [Proposal] {
     let phases: [Phase] = `protocol`?.phases ?? []
-    return self[replica.index].node.portrait(ofLast: 200).numbers.compactMap { row in
+    return self[replica.index].node.truncatedSummary(ofLast: 200).numbers.compactMap { row in
       let phase: Phase = zip(phases, row.cells).filter { $1 == .reached }.last?.0 ?? .empty
       return row.digest.map { (row.sequence, $0, phase) }
     }
   }
 
   func batch(with digest: Digest) -> Batch? {
-    for guest in self {
-      let held: (sequence: SequenceNumber, batch: Batch)? =
-        guest.node.builtIn?.loggedBatches(after: .zero).first { $0.batch.digest == digest }
-      if let held { return held.batch }
+    for anyNode in self {
+      let entry: (sequence: SequenceNumber, batch: Batch)? =
+        anyNode.node.builtIn?.loggedBatches(after: .zero).first { $0.batch.digest == digest }
+      if let entry { return entry.batch }
     }
     return nil
   }

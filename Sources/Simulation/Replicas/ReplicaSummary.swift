@@ -11,13 +11,13 @@ public struct ReplicaSummary: Hashable, Sendable {
   /// False during a view change, an election or a recovery.
   public let isActive: Bool
   /// Whether the replica is the active primary or leader of its view, or was when it crashed.
-  public let leads: Bool
+  public let isLeader: Bool
   /// The replica's role in its protocol's terms, such as `backup` or `follower`.
   public let role: String
   public let lastExecuted: SequenceNumber
   /// The highest sequence number with a proposal or vote in the replica's log; zero if there is
   /// none.
-  public let lastUsed: SequenceNumber
+  public let lastLoggedSequence: SequenceNumber
   /// The low and high watermarks, *h* and *H*; nil in a protocol without checkpoints.
   public let watermarks: ClosedRange<SequenceNumber>?
   public let state: Snapshot
@@ -26,10 +26,10 @@ public struct ReplicaSummary: Hashable, Sendable {
 
   init(_ replica: Replica) {
     (id, view, isActive) = (replica.id, replica.view, replica.isActive)
-    leads = replica.isPrimary && replica.isActive
+    isLeader = replica.isPrimary && replica.isActive
     role = replica.isActive ? replica.isPrimary ? "primary" : "backup" : "view change"
     (lastExecuted, state) = (replica.lastExecuted, replica.state)
-    lastUsed =
+    lastLoggedSequence =
       replica.log.slots.last {
         $0.prePrepare != nil || !$0.prepares.isEmpty || !$0.commits.isEmpty
       }?.sequence ?? .zero
@@ -37,11 +37,11 @@ public struct ReplicaSummary: Hashable, Sendable {
   }
 
   init(_ node: any Node, as id: ReplicaID) {
-    let portrait: NodeSummary = node.portrait(ofLast: 1)
+    let summary: NodeSummary = node.truncatedSummary(ofLast: 1)
     (self.id, view, isActive) = (id, node.stand?.view ?? View(0), node.stand?.isActive ?? true)
-    (leads, role) = (portrait.leads, portrait.role)
+    (isLeader, role) = (summary.leads, summary.role)
     (lastExecuted, state) = (node.executed, node.state)
-    lastUsed = portrait.numbers.last?.sequence ?? .zero
+    lastLoggedSequence = summary.numbers.last?.sequence ?? .zero
     watermarks = nil
     isRecovering = (node as? ViewstampedReplica)?.status == .recovering
   }

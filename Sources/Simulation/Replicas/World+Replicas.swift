@@ -23,7 +23,7 @@ extension World {
 
   /// The highest view that any correct replica has requested, and the highest in which any is
   /// active.
-  package var highestViews: (asked: View, entered: View?) {
+  package var highestViews: (requested: View, entered: View?) {
     var statuses: [ViewStatus] = (correct.isEmpty ? machines : correct).compactMap(viewStatus)
     // Ignore the views of replicas that are not in the current epoch.
     if settings.protocol.hasReconfiguration {
@@ -42,7 +42,7 @@ extension World {
 
   /// Returns a non-PBFT replica's summary with its last `count` log rows; nil under PBFT.
   package func nodeSummary(of replica: ReplicaID, last count: Int) -> NodeSummary? {
-    node(replica)?.portrait(ofLast: count)
+    node(replica)?.truncatedSummary(ofLast: count)
   }
 
   /// Returns a non-PBFT replica's log row for n; nil under PBFT, or if the log has no such entry.

@@ -4,10 +4,10 @@ extension TraceEvent.Kind {
   /// The rule result behind this event, and the kind of message that the rule judged, if any.
   ///
   /// It is nil for an event that involves no rule.
-  public var decision: (finding: RuleResult, kind: Message.Kind?)? {
+  public var decision: (result: RuleResult, kind: Message.Kind?)? {
     switch self {
-    case .receive(_, let message, _, _, let finding): (finding, message.kind)
-    case .write(_, let record): record.finding.map { ($0, nil) }
+    case .receive(_, let message, _, _, let result): (result, message.kind)
+    case .write(_, let record): record.ruleResult.map { ($0, nil) }
     case .timerStopped(let owner, _):
       // A stopped timer's token is stale, so the timer has no further effect (§4.4).
       (.nothingNew(.timerCurrent, Self.values(of: owner)), nil)
@@ -28,10 +28,10 @@ extension TraceEvent.Kind {
 extension Observation {
   /// Returns the rule result behind this observation, and the kind of message that the rule judged,
   /// if any.
-  fileprivate func decision(at owner: Principal) -> (finding: RuleResult, kind: Message.Kind?)? {
+  fileprivate func decision(at owner: Principal) -> (result: RuleResult, kind: Message.Kind?)? {
     switch self {
-    case .judgedLater(let message, let finding): (finding, message.kind)
-    case .held(let finding), .phase(_, _, _, _, let finding): (finding, nil)
+    case .judgedLater(let message, let result): (result, message.kind)
+    case .held(let result), .phase(_, _, _, _, let result): (result, nil)
     case .executed(let n, _, let request, _, let skipped):
       // A request that has already been executed is skipped (§4.1).
       (
@@ -69,10 +69,10 @@ extension World {
   /// Adds an event's rule result to the coverage of the replica at which it occurred.
   ///
   /// Events of clients and twins go into one shared entry.
-  mutating func count(_ kind: TraceEvent.Kind) {
-    guard let (finding, message) = kind.decision else { return }
-    var place = links.replicaCount
-    if !actsAsTwin, case .replica(let replica)? = kind.place { place = replica.index }
-    runRecord.coverages[place].count(finding, of: message, without: rulesOff)
+  mutating func recordCoverage(_ kind: TraceEvent.Kind) {
+    guard let (result, messageKind) = kind.decision else { return }
+    var index = links.replicaCount
+    if !actsAsTwin, case .replica(let replica)? = kind.participant { index = replica.index }
+    runRecord.coverages[index].count(result, of: messageKind, without: rulesOff)
   }
 }

@@ -71,11 +71,11 @@ public struct TraceEvent: Hashable, Sendable {
     indirect case ofTwin(Kind)
 
     /// The event without its `ofTwin` wrapper, if it has one.
-    public var ofEither: Kind { if case .ofTwin(let kind) = self { kind } else { self } }
+    public var unwrappingTwin: Kind { if case .ofTwin(let kind) = self { kind } else { self } }
 
     /// The recipient of the message that this event concerns, if any.
     package var recipient: Principal? {
-      switch ofEither {
+      switch unwrappingTwin {
       case .send(_, _, _, let to, _), .receive(_, _, _, let to, _), .drop(_, _, _, let to, _),
         .duplicate(_, _, _, _, let to, _),
         .hold(_, _, _, let to), .release(_, _, _, let to, _), .alter(_, _, _, let to, _):
@@ -85,8 +85,8 @@ public struct TraceEvent: Hashable, Sendable {
     }
 
     /// The message that this event concerns, with its ID.
-    public var copy: (id: Int, message: Message)? {
-      switch ofEither {
+    public var messageWithID: (id: Int, message: Message)? {
+      switch unwrappingTwin {
       case .send(let id, let message, _, _, _), .receive(let id, let message, _, _, _),
         .drop(let id, let message, _, _, _), .duplicate(let id, _, let message, _, _, _),
         .hold(let id, let message, _, _), .release(let id, let message, _, _, _),
@@ -109,14 +109,14 @@ public struct TraceEvent: Hashable, Sendable {
 extension TraceEvent.Kind {
   /// The replica or client at which the event occurred, which for a sent message is its sender; nil
   /// for network and cluster-wide events.
-  public var place: Principal? {
+  public var participant: Principal? {
     switch self {
     case .receive(_, _, _, let owner, _), .send(_, _, let owner, _, _), .observed(let owner, _),
       .timerSet(let owner, _, _), .timerFired(let owner, _), .timerStopped(let owner, _):
       owner
     case .write(let replica, _), .crash(let replica), .restart(let replica): .replica(replica)
     case .fault(let command): command.faultTargetReplica.map(Principal.replica)
-    case .ofTwin(let kind): kind.place
+    case .ofTwin(let kind): kind.participant
     case .command, .drop, .duplicate, .hold, .release, .alter, .violation: nil
     }
   }

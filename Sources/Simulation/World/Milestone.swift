@@ -26,7 +26,7 @@ public enum Milestone: UInt8, Hashable, Comparable, Sendable, CaseIterable {
     }
   }
 
-  public var word: String {
+  public var name: String {
     switch self {
     case .logged: "logged"
     case .accepted: "accepted"
@@ -38,7 +38,7 @@ public enum Milestone: UInt8, Hashable, Comparable, Sendable, CaseIterable {
     }
   }
 
-  public static func < (one: Self, other: Self) -> Bool { one.rawValue < other.rawValue }
+  public static func < (lhs: Self, rhs: Self) -> Bool { lhs.rawValue < rhs.rawValue }
 }
 
 extension Milestone {

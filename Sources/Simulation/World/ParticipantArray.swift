@@ -20,7 +20,7 @@ public struct ParticipantArray<Member: Participant>: Sendable {
     var searchKeyBits: UInt64?
 
     /// Mutable access, which invalidates the cached contribution to the search key.
-    var changing: Member {
+    var mutableMember: Member {
       get { member }
       _modify {
         searchKeyBits = nil
@@ -53,7 +53,7 @@ public struct ParticipantArray<Member: Participant>: Sendable {
   mutating func searchKeyBits(at index: Int) -> UInt64 {
     // A cache hit does not write, so the entry stays shared. On a miss the entry has just changed
     // and is unshared, so writing copies nothing.
-    if let known = entries[index][0].searchKeyBits { return known }
+    if let cached = entries[index][0].searchKeyBits { return cached }
     return entries[index][0].computeSearchKeyBits()
   }
 }
@@ -67,13 +67,13 @@ extension ParticipantArray: RandomAccessCollection {
 
   public internal(set) subscript(index: Int) -> Member {
     _read { yield entries[index][0].member }
-    _modify { yield &entries[index][0].changing }
+    _modify { yield &entries[index][0].mutableMember }
   }
 }
 
 extension ParticipantArray: Equatable {
-  public static func == (one: ParticipantArray, other: ParticipantArray) -> Bool {
-    one.elementsEqual(other)
+  public static func == (lhs: ParticipantArray, rhs: ParticipantArray) -> Bool {
+    lhs.elementsEqual(rhs)
   }
 }
 

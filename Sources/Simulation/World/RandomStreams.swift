@@ -38,12 +38,12 @@ struct RandomStreams: Hashable, Sendable {
 /// it.
 struct TrackedRandomStream: Hashable, Sendable {
   private(set) var source: SplitMix64
-  private(set) var isDrawn = false
+  private(set) var hasBeenUsed = false
 
   init(_ source: SplitMix64) { self.source = source }
 
   mutating func below(_ bound: Int) -> Int {
-    isDrawn = true
+    hasBeenUsed = true
     return source.below(bound)
   }
 }

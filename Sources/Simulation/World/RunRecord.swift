@@ -8,7 +8,7 @@ internal import PBFT
 struct RunRecord: Equatable, Sendable {
   var invariantChecker: InvariantChecker
   /// The proposed digests in order of first proposal, which gives them their labels A, B and so on.
-  var letters = DigestList()
+  var requestLabels = DigestList()
   /// The requests that each client has sent, in timestamp order.
   var requests: [ChunkedList<Request>]
   var acceptedResults: [ChunkedList<String?>]
@@ -27,7 +27,7 @@ struct RunRecord: Equatable, Sendable {
     let settings = configuration.settings
     let (replicaCount, clientCount) = (settings.machineCount, configuration.clients.count)
     invariantChecker = InvariantChecker(
-      settings: settings, clients: clientCount, forgetful: !records.contains(.memory))
+      settings: settings, clients: clientCount, discardsOldRecords: !records.contains(.memory))
     requests = Array(repeating: ChunkedList(), count: clientCount)
     acceptedResults = Array(repeating: ChunkedList(), count: clientCount)
     refusedRules = Array(repeating: [], count: replicaCount)
@@ -49,5 +49,5 @@ extension World {
   }
 
   /// The proposed digests in order of first proposal, which gives them their labels A, B and so on.
-  public var letters: DigestList { runRecord.letters }
+  public var requestLabels: DigestList { runRecord.requestLabels }
 }

@@ -35,13 +35,13 @@ extension World {
       bits.combine(index, disks[index])
     }
     bits.combine(
-      links.areFaulty, hasTwins, Int(byzantineMask), Int(invariantChecker.service.faulty),
+      links.areFaulty, hasTwins, Int(byzantineMask), Int(invariantChecker.service.faultyMask),
       invariantChecker.service.faultyClients)
     if links.areFaulty { bits.combine(links) }
     if hasTwins {
       for case let twin? in twins {
-        let copy = twin.replica?.situation ?? Fingerprint.bits { $0.combine(twin.anyNode) }
-        bits.combine(copy, twin.first, twin.second)
+        let twinBits = twin.replica?.situation ?? Fingerprint.bits { $0.combine(twin.anyNode) }
+        bits.combine(twinBits, twin.firstGroup, twin.secondGroup)
       }
     }
     if byzantineMask != 0 { bits.combine(activeFaults) }
@@ -56,7 +56,7 @@ extension Envelope {
   /// The envelope's contribution to the search key: its message, its link and whether it is held.
   var searchKeyBits: UInt64 {
     Fingerprint.bits {
-      $0.combine(message.situation, from, to)
+      $0.combine(message.searchKey, from, to)
       if isHeld || toTwin || fromTwin { $0.combine(isHeld, heldByLink, toTwin, fromTwin) }
     }
   }

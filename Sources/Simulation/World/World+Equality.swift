@@ -5,22 +5,22 @@ extension World: Equatable {
   ///
   /// The signature scheme is ignored, because a replay uses ideal signatures and sends the same
   /// messages. The reusable buffer of effects is ignored too.
-  public static func == (one: World, other: World) -> Bool {
+  public static func == (lhs: World, rhs: World) -> Bool {
     // The properties that differ most often are compared first.
-    one.step == other.step && one.now == other.now && one.randomStreams == other.randomStreams
-      && one.lastMessageID == other.lastMessageID && one.hasSamePlan(as: other)
-      && one.hasSamePeople(as: other) && one.hasSameNetwork(as: other)
-      && one.sharedRunRecord == other.sharedRunRecord
+    lhs.step == rhs.step && lhs.now == rhs.now && lhs.randomStreams == rhs.randomStreams
+      && lhs.lastMessageID == rhs.lastMessageID && lhs.hasSameConfiguration(as: rhs)
+      && lhs.hasSameParticipants(as: rhs) && lhs.hasSameNetwork(as: rhs)
+      && lhs.sharedRunRecord == rhs.sharedRunRecord
   }
 
-  private func hasSamePlan(as other: World) -> Bool {
-    var plan = configuration
-    plan.scheme = other.configuration.scheme
-    return plan == other.configuration && settings == other.settings
+  private func hasSameConfiguration(as other: World) -> Bool {
+    var adjustedConfiguration = configuration
+    adjustedConfiguration.scheme = other.configuration.scheme
+    return adjustedConfiguration == other.configuration && settings == other.settings
       && records == other.records && load == other.load && skews == other.skews
   }
 
-  private func hasSamePeople(as other: World) -> Bool {
+  private func hasSameParticipants(as other: World) -> Bool {
     replicas == other.replicas && nodes == other.nodes && clients == other.clients
       && crashed == other.crashed
       && disks == other.disks && twins == other.twins && hasTwins == other.hasTwins

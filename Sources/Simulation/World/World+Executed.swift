@@ -15,8 +15,8 @@ extension World {
     insteadOf digest: Digest?, at n: SequenceNumber, by replica: ReplicaID
   ) -> Digest? {
     guard let digest else { return nil }
-    let own: [Digest] = executedDigests(at: n, by: replica)
-    return own.contains(digest) ? nil : own.last
+    let digests: [Digest] = executedDigests(at: n, by: replica)
+    return digests.contains(digest) ? nil : digests.last
   }
 
   /// Returns the digest that a replica last executed at sequence number `n`, or nil if none is on

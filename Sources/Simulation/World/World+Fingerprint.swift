@@ -15,7 +15,7 @@ extension World {
   /// The state hash as release 0.1 computed it.
   package var firstReleaseStateHash: StateHash {
     var fingerprint: Fingerprint = Fingerprint()
-    fingerprint.usesFirstLayout = true
+    fingerprint.usesLegacyLayout = true
     combine(into: &fingerprint)
     return StateHash(bits: fingerprint.bits)
   }
@@ -34,7 +34,7 @@ extension World {
     if usesOtherProtocol { fingerprint.combine(nodes) }
     fingerprint.combine(Int(byzantineMask), activeFaults, clientFaults)
     fingerprint.combine(
-      Int(invariantChecker.service.faulty), invariantChecker.service.faultyClients,
+      Int(invariantChecker.service.faultyMask), invariantChecker.service.faultyClients,
       invariantChecker.service.violations)
   }
 }
@@ -44,7 +44,7 @@ extension Violation: Fingerprintable {
     // Session files of format 1 hashed view 0 if `takesViewOfDetection` is true, so that is kept.
     fingerprint.combine(invariant.name, sequence, takesViewOfDetection ? View(0) : view, witnesses)
     fingerprint.combine(request, accepted, window?.low, window?.high)
-    if let statement, !fingerprint.usesFirstLayout { fingerprint.combine(statement.rawValue) }
+    if let statement, !fingerprint.usesLegacyLayout { fingerprint.combine(statement.rawValue) }
     if let operation { fingerprint.combine(operation, predecessor?.request) }
   }
 }

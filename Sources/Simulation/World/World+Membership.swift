@@ -18,13 +18,13 @@ extension World {
   /// Returns the settings with the membership of the epoch that contains `view`.
   public func settings(of view: View) -> Settings {
     view.epoch == members.epoch
-      ? settings : settings(for: invariantChecker.history.members(of: view))
+      ? settings : settings(for: invariantChecker.memberHistory.members(of: view))
   }
 
   /// Returns the settings with the membership responsible for sequence number `n`, according to the
   /// changes executed so far.
   public func settings(at n: SequenceNumber) -> Settings {
-    settings(for: invariantChecker.history.members(at: n))
+    settings(for: invariantChecker.memberHistory.members(at: n))
   }
 
   private func settings(for members: Membership) -> Settings {
@@ -39,16 +39,17 @@ extension World {
   /// Byzantine members of such an epoch can still mislead that replica.
   public var unfinishedEpochs: [Membership] {
     guard members.epoch > 0, !usesOtherProtocol else { return [] }
-    return invariantChecker.history.epochs.prefix(members.epoch).filter { earlier in
-      earlier.replicas.contains {
-        !isCrashed($0) && !isFaulty($0) && replicas[$0.index].view.epoch <= earlier.epoch
+    return invariantChecker.memberHistory.epochs.prefix(members.epoch).filter { membership in
+      membership.replicas.contains {
+        !isCrashed($0) && !isFaulty($0) && replicas[$0.index].view.epoch <= membership.epoch
       }
     }
   }
 
   /// The size of the cluster in each earlier epoch.
   public var earlierClusters: [Cluster] {
-    !settings.isReconfigurable ? [] : invariantChecker.history.epochs.dropLast().map(\.cluster)
+    !settings.isReconfigurable
+      ? [] : invariantChecker.memberHistory.epochs.dropLast().map(\.cluster)
   }
 
   /// Whether a replica is a member, or a former member that still serves the new members.
@@ -59,8 +60,9 @@ extension World {
   /// Whether a replica took part in the protocol at an earlier step; see ``takesPart(_:)``.
   public func tookPart(_ replica: ReplicaID, atStep step: Int) -> Bool {
     guard settings.isReconfigurable else { return true }
-    let then = invariantChecker.history.members(atStep: step)
-    return then.epoch == members.epoch ? takesPart(replica) : then.contains(replica)
+    let membersAtStep = invariantChecker.memberHistory.members(atStep: step)
+    return membersAtStep.epoch == members.epoch
+      ? takesPart(replica) : membersAtStep.contains(replica)
   }
 
   /// The client that may request membership changes, or nil if the membership is fixed.

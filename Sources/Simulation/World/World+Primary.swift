@@ -7,20 +7,20 @@ extension World {
   /// primary.
   package var currentPrimary: ReplicaID? {
     guard `protocol` != nil else { return runningLeaders.count == 1 ? runningLeaders[0] : nil }
-    let (asked, entered): (View, View?) = highestViews
-    if let entered, leads(settings.primary(of: entered), entered) {
-      return settings.primary(of: entered)
+    let (requestedView, enteredView): (View, View?) = highestViews
+    if let enteredView, leads(settings.primary(of: enteredView), enteredView) {
+      return settings.primary(of: enteredView)
     }
-    return settings.primary(of: asked)
+    return settings.primary(of: requestedView)
   }
 
   /// The replicas that act as leader and have not crashed.
   package var runningLeaders: [ReplicaID] {
-    machines.filter { summary(of: $0).leads && !isCrashed($0) }
+    machines.filter { summary(of: $0).isLeader && !isCrashed($0) }
   }
 
   /// Whether a replica is running and acts as the leader of this view.
   package func leads(_ replica: ReplicaID, _ view: View) -> Bool {
-    summary(of: replica).leads && !isCrashed(replica) && viewStatus(of: replica)?.view == view
+    summary(of: replica).isLeader && !isCrashed(replica) && viewStatus(of: replica)?.view == view
   }
 }

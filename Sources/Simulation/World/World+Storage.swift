@@ -14,7 +14,7 @@ extension World {
   /// Restarts a crashed replica from its disk.
   mutating func restart(_ replica: ReplicaID, _ traceEvents: inout [TraceEvent]) {
     crashed[replica.index] = false
-    if !mustRecover(replica) { invariantChecker.service.restarted(replica, at: now) }
+    if !mustRecover(replica) { invariantChecker.service.recordRestart(of: replica, at: now) }
     emit(.restart(replica), &traceEvents)
     if records.contains(.storage) { restore(replica, &traceEvents) }
     resume(replica, &traceEvents)
@@ -26,11 +26,11 @@ extension World {
   /// crashed until then. In the other protocols it may contradict its earlier messages.
   mutating func restartEmpty(_ replica: ReplicaID, _ traceEvents: inout [TraceEvent]) {
     if !settings.protocol.hasRecovery {
-      invariantChecker.service.markFaulty(replica, at: now, forgetting: true)
+      invariantChecker.service.markFaulty(replica, at: now, hasAmnesia: true)
     }
     crashed[replica.index] = false
     disks[replica.index] = disks[replica.index].erased(under: settings)
-    if !mustRecover(replica) { invariantChecker.service.restarted(replica, at: now) }
+    if !mustRecover(replica) { invariantChecker.service.recordRestart(of: replica, at: now) }
     emit(.fault(.restartEmpty(replica)), &traceEvents)
     restore(replica, &traceEvents)
     resume(replica, &traceEvents)
@@ -41,7 +41,7 @@ extension World {
   /// A further crash does not lift this requirement.
   private func mustRecover(_ replica: ReplicaID) -> Bool {
     settings.protocol.hasRecovery && !rulesOff.contains(.recoveringSilent)
-      && disks[replica.index].benign?.isEmpty == true
+      && disks[replica.index].crashTolerant?.isEmpty == true
   }
 
   /// Rebuilds a replica from its disk, and reports each earlier commitment that the disk lacks.
@@ -50,29 +50,32 @@ extension World {
   private mutating func restore(_ replica: ReplicaID, _ traceEvents: inout [TraceEvent]) {
     let disk = disks[replica.index]
     if usesOtherProtocol {
-      let crashed: any Node = nodes[replica.index].node
-      tellForgotten(crashed.builtIn?.commitments(missingFrom: disk) ?? [], replica, &traceEvents)
-      nodes[replica.index].node = type(of: crashed).init(
+      let crashedNode: any Node = nodes[replica.index].node
+      reportForgottenCommitments(
+        crashedNode.builtIn?.commitments(missingFrom: disk) ?? [], replica, &traceEvents)
+      nodes[replica.index].node = type(of: crashedNode).init(
         restoring: disk, as: replica, settings: settings(of: replica),
-        signer: configuration.signer(of: .replica(replica)), telling: records.tells)
+        signer: configuration.signer(of: .replica(replica)), telling: records.reporting)
       return
     }
-    let crashed = replicas[replica.index]
-    tellForgotten(disk.forgotten(by: crashed), replica, &traceEvents)
-    invariantChecker.remember(crashed)
+    let crashedReplica = replicas[replica.index]
+    reportForgottenCommitments(disk.durabilityViolations(of: crashedReplica), replica, &traceEvents)
+    invariantChecker.recordStatements(of: crashedReplica)
     // A tentative execution is not on the disk.
-    if let lost = crashed.tentative { pendingEffects.append(.observed(.rolledBack(lost))) }
+    if let lostExecution = crashedReplica.tentative {
+      pendingEffects.append(.observed(.rolledBack(lostExecution)))
+    }
     replicas[replica.index] = Replica(
-      restoring: disk, as: replica, settings: settings(of: replica), signer: crashed.signer,
-      telling: records.tells)
+      restoring: disk, as: replica, settings: settings(of: replica), signer: crashedReplica.signer,
+      telling: records.reporting)
   }
 
-  private mutating func tellForgotten(
-    _ findings: [RuleResult], _ replica: ReplicaID, _ traceEvents: inout [TraceEvent]
+  private mutating func reportForgottenCommitments(
+    _ results: [RuleResult], _ replica: ReplicaID, _ traceEvents: inout [TraceEvent]
   ) {
-    for finding in findings {
-      runRecord.refusedRules[replica.index].insert(finding.rule)
-      emit(.observed(.replica(replica), .held(finding)), &traceEvents)
+    for result in results {
+      runRecord.refusedRules[replica.index].insert(result.rule)
+      emit(.observed(.replica(replica), .held(result)), &traceEvents)
     }
   }
 

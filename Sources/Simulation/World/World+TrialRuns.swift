@@ -15,7 +15,7 @@ extension World {
     guard !condition.needsTraceEvents else { return copy }
     copy.records.remove(.traceEvents)
     copy.recentDeliveries = RecentDeliveries()
-    for index in copy.replicas.indices { copy.replicas[index].tells = copy.records.tells }
+    for index in copy.replicas.indices { copy.replicas[index].reporting = copy.records.reporting }
     return copy
   }
 
@@ -23,11 +23,11 @@ extension World {
   ///
   /// The clock stays at the time of the last event.
   package mutating func processEvents(
-    dueBy end: Instant, orUntil goal: Condition?, mostEvents: Int
+    dueBy end: Instant, orUntil goal: Condition?, maxEvents: Int
   ) -> StopReason {
     var traceEvents: [TraceEvent] = []
     var counts: SentMessageCounts = SentMessageCounts()
-    var eventsLeft: Int = mostEvents
+    var eventsLeft: Int = maxEvents
     while let due = nextDue, due <= end {
       guard eventsLeft > 0 else { return .usedAllEvents }
       eventsLeft -= 1
@@ -40,8 +40,8 @@ extension World {
 
   /// Processes the next event and returns it; nil if none is pending.
   package mutating func processOneEvent() -> PendingEvent? {
-    guard let place = eventQueue.next()?.place else { return nil }
-    let event: PendingEvent? = eventQueue.pending(at: place)
+    guard let index = eventQueue.next()?.slot else { return nil }
+    let event: PendingEvent? = eventQueue.pending(at: index)
     var traceEvents: [TraceEvent] = []
     _ = processNextEvent(&traceEvents)
     return event
@@ -59,8 +59,8 @@ extension Condition {
     switch self {
     case .refused, .notYet, .nothingNew, .acceptedRule: true
     case .among(_, let inner), .not(let inner): inner.needsTraceEvents
-    case .and(let one, let other), .or(let one, let other):
-      one.needsTraceEvents || other.needsTraceEvents
+    case .and(let lhs, let rhs), .or(let lhs, let rhs):
+      lhs.needsTraceEvents || rhs.needsTraceEvents
     default: false
     }
   }

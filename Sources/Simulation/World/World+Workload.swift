@@ -16,19 +16,19 @@ extension World {
       submitted += 1
     }
     var deliveries = 0
-    while let (due, place) = eventQueue.next() {
+    while let (due, index) = eventQueue.next() {
       now = max(now, due)
       step += 1
-      guard eventQueue.isMessage(place) else {
+      guard eventQueue.isMessage(index) else {
         if clients.allSatisfy({ $0.outstanding == nil }) { break }
-        process(eventQueue.takeNextTimer(at: place), &traceEvents)
+        process(eventQueue.takeNextTimer(at: index), &traceEvents)
         continue
       }
-      let envelope = eventQueue.takeNextMessage(at: place)
-      let to = envelope.to
+      let envelope = eventQueue.takeNextMessage(at: index)
+      let recipient = envelope.to
       deliver(envelope, &traceEvents)
       deliveries += 1
-      if case .client(let client) = to, submitted < requests,
+      if case .client(let client) = recipient, submitted < requests,
         clients[client.index].outstanding == nil
       {
         submit(Self.loadOperation(submitted), by: client, &traceEvents)
@@ -39,7 +39,7 @@ extension World {
     return deliveries
   }
 
-  private static func loadOperation(_ number: Int) -> Operation {
-    .add(key: number % 2 == 0 ? "even" : "odd", amount: 1)
+  private static func loadOperation(_ index: Int) -> Operation {
+    .add(key: index % 2 == 0 ? "even" : "odd", amount: 1)
   }
 }

@@ -71,7 +71,7 @@ public struct World: Sendable {
     public static let everything: Records = [.traceEvents, .invariants, .memory, .storage]
 
     /// The information that replicas must report to support these options.
-    var tells: ReportingOptions {
+    var reporting: ReportingOptions {
       let writes: ReportingOptions = contains(.storage) ? .writes : []
       if contains(.traceEvents) { return [.details, .phases, .executions, writes] }
       return contains(.invariants) ? [.phases, .executions, writes] : writes
@@ -92,20 +92,20 @@ public struct World: Sendable {
   ///   - nodeType: The type that implements the replicas, if not the one that the settings specify.
   public init(
     _ configuration: Configuration, observing records: Records = .everything,
-    playedBy guest: (any Node.Type)? = nil
+    playedBy nodeType: (any Node.Type)? = nil
   ) {
     precondition(configuration.problem == nil, configuration.problem ?? "")
     self.configuration = configuration
     self.records = records
     let settings = configuration.settings
-    let guest = guest ?? settings.protocol.nodeType
+    let nodeType = nodeType ?? settings.protocol.nodeType
     self.settings = settings
     let machines = (0..<settings.machineCount).map { ReplicaID($0) }
     replicas = ParticipantArray(
-      (guest == nil ? machines : []).map {
+      (nodeType == nil ? machines : []).map {
         Replica(
           $0, settings: settings, signer: configuration.signer(of: .replica($0)),
-          telling: records.tells)
+          telling: records.reporting)
       })
     clients = ParticipantArray(
       configuration.clients.map {
@@ -129,30 +129,30 @@ public struct World: Sendable {
         randomStreams.clocks.below(configuration.skew.microseconds / 1_000 + 1)
       }
     }
-    if let guest {
+    if let nodeType {
       nodes = machines.map {
         AnyNode(
-          node: guest.init(
+          node: nodeType.init(
             restoring: StableStorage(), as: $0, settings: settings,
-            signer: configuration.signer(of: .replica($0)), telling: records.tells))
+            signer: configuration.signer(of: .replica($0)), telling: records.reporting))
       }
     }
-    if settings.idleInterval != nil { startIdling() }
+    if settings.idleInterval != nil { startIdleTimers() }
   }
 
   /// Starts the idle timers, because the primary of view 0 is idle before it receives any message.
   ///
   /// In a protocol with heartbeats, the other replicas also start waiting for the first heartbeat.
-  private mutating func startIdling() {
+  private mutating func startIdleTimers() {
     var traceEvents: [TraceEvent] = []
     for index in nodes.indices {
       nodes[index].node.use(settings, into: &pendingEffects)
       applyEffects(of: .replica(ReplicaID(index)), &traceEvents)
     }
     if usesOtherProtocol { return }
-    let first = settings.primary(of: View(0))
-    replicas[first.index].use(settings, into: &pendingEffects)
-    applyEffects(of: .replica(first), &traceEvents)
+    let firstPrimary = settings.primary(of: View(0))
+    replicas[firstPrimary.index].use(settings, into: &pendingEffects)
+    applyEffects(of: .replica(firstPrimary), &traceEvents)
   }
 
   /// The current settings of all replicas and clients; rules may have been disabled since the
@@ -183,7 +183,7 @@ public struct World: Sendable {
   /// clients.
   public func isFaulty(_ client: ClientID) -> Bool { invariantChecker.service.isFaulty(client) }
 
-  public func misconduct(of client: ClientID) -> ClientFault? { clientFaults[client.index] }
+  public func fault(of client: ClientID) -> ClientFault? { clientFaults[client.index] }
 
   /// Returns a replica's active Byzantine faults, in the order in which they were injected.
   public func activeFaults(of replica: ReplicaID) -> [ActiveFault] {
@@ -191,7 +191,7 @@ public struct World: Sendable {
   }
 
   /// Returns the earliest of a replica's active Byzantine faults.
-  public func misbehaviour(of replica: ReplicaID) -> ActiveFault? {
+  public func firstActiveFault(of replica: ReplicaID) -> ActiveFault? {
     activeFaults[replica.index].first
   }
 
@@ -230,7 +230,7 @@ public struct World: Sendable {
 
   /// The link faults that affect every message on a link; ``networkFaults`` also lists faults that
   /// affect only some messages.
-  public var linkFaults: [(from: Principal, to: Principal, state: LinkState)] { links.faulty }
+  public var linkFaults: [(from: Principal, to: Principal, state: LinkState)] { links.faultyLinks }
 
   public var violations: [Violation] { invariantChecker.service.violations }
 
@@ -272,9 +272,9 @@ public struct World: Sendable {
   {
     guard records.contains(.traceEvents) else { return }
     let kind = kind()
-    count(kind)
-    let told = actsAsTwin && !kind.isSend ? TraceEvent.Kind.ofTwin(kind) : kind
-    traceEvents.append(TraceEvent(step: step, time: now, kind: told))
+    recordCoverage(kind)
+    let reportedKind = actsAsTwin && !kind.isSend ? TraceEvent.Kind.ofTwin(kind) : kind
+    traceEvents.append(TraceEvent(step: step, time: now, kind: reportedKind))
   }
 }
 
@@ -288,8 +288,8 @@ extension World: CustomStringConvertible, CustomReflectable {
   /// A one-line summary, because the full state is too long to read.
   public var description: String {
     let views = machines.map { replica in
-      let stand = viewStatus(of: replica)
-      let view = stand.map { "\($0.isActive ? "in" : "changing to") view \($0.view.name) " } ?? ""
+      let status = viewStatus(of: replica)
+      let view = status.map { "\($0.isActive ? "in" : "changing to") view \($0.view.name) " } ?? ""
       return "\(replica) \(view)has executed \(lastExecuted(of: replica).number)"
     }
     return "step \(step) at \(now.microseconds) us: \(views.joined(separator: ", "))"

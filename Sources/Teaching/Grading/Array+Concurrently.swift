@@ -5,9 +5,9 @@ extension [Int] {
   package static func concurrently<Value: Sendable>(
     _ count: Int, _ body: @Sendable (Int) -> Value
   ) -> [Value] {
-    let answers = ConcurrentResults<Value>(count)
-    DispatchQueue.concurrentPerform(iterations: count) { answers.set($0, body($0)) }
-    return answers.values
+    let results = ConcurrentResults<Value>(count)
+    DispatchQueue.concurrentPerform(iterations: count) { results.set($0, body($0)) }
+    return results.values
   }
 }
 
@@ -16,11 +16,11 @@ extension [Int] {
 /// Several jobs may fill it at once, because one serial queue guards every access.
 private final class ConcurrentResults<Value: Sendable>: @unchecked Sendable {
   private let queue = DispatchQueue(label: "answers")
-  private var all: [Value?]
+  private var results: [Value?]
 
-  init(_ count: Int) { all = Array(repeating: nil, count: count) }
+  init(_ count: Int) { results = Array(repeating: nil, count: count) }
 
-  func set(_ index: Int, _ value: Value) { queue.sync { all[index] = value } }
+  func set(_ index: Int, _ value: Value) { queue.sync { results[index] = value } }
 
-  var values: [Value] { queue.sync { all.compactMap { $0 } } }
+  var values: [Value] { queue.sync { results.compactMap { $0 } } }
 }

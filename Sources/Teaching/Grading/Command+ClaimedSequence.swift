@@ -32,7 +32,7 @@ extension Forgery.Content {
       n
     case .viewChange(_, let stable, let prepared):
       (prepared.map(\.sequence) + [stable?.sequence].compactMap { $0 }).max()
-    case .told(_, let told): told.sequence
+    case .told(_, let content): content.sequence
     case .request, .reply, .newView, .status, .epoch: nil
     }
   }

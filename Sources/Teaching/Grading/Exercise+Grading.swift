@@ -9,7 +9,7 @@ extension Exercise {
     switch submission.content {
     case .lines(let lines): return grade(lines, named: submission.name)
     case .session(let session): return grade(session, named: submission.name)
-    case .unreadable(let problem): return refuse(submission.name, problem)
+    case .unreadable(let problem): return rejectionGrade(submission.name, problem)
     }
   }
 
@@ -21,7 +21,7 @@ extension Exercise {
   }
 
   /// The grade of an empty file, with the reason why nothing was carried out.
-  func refuse(_ name: String, _ problem: Grade.Problem) -> Grade {
+  func rejectionGrade(_ name: String, _ problem: Grade.Problem) -> Grade {
     var grade: Grade = grade([], named: name)
     grade.problem = problem
     return grade
@@ -40,7 +40,7 @@ extension Exercise {
     case .unreadable: .unreadable
     case .session(let session): isScenario(of: session) ? .answer : .other
     case .lines(let lines):
-      (try? lines.first?.act.parsed(in: history.world)) == nil ? .other : .answer
+      (try? lines.first?.action.parsed(in: history.world)) == nil ? .other : .answer
     }
   }
 
@@ -52,13 +52,14 @@ extension Exercise {
     // Between two events only the time changes, so it is enough to stop at each time that a goal names.
     let start: Instant = history.world.now
     let instants: [Instant] = assignment.goals.flatMap(\.condition.instants)
-      .filter { $0 > start && $0 <= start + assignment.patience }.sorted()
+      .filter { $0 > start && $0 <= start + assignment.timeLimit }.sorted()
     let waits: [Submission.Line] = zip([start] + instants, instants).map { from, to in
       let time: Duration = Duration(microseconds: to.microseconds - from.microseconds)
-      return Submission.Line(number: 1, act: .command(.run(time)))
+      return Submission.Line(number: 1, action: .command(.run(time)))
     }
     let results: [Grade.Goal] = grade(waits, named: "").goals
-    let numbers: [Int] = scenario.lines.dropFirst(scenario.exercise?.line ?? 0).compactMap { line in
+    let lineNumbers: [Int] = scenario.lines.dropFirst(scenario.exercise?.line ?? 0).compactMap {
+      line in
       switch line.statement {
       case .lesson(.goal), .lesson(.until): line.number
       default: nil
@@ -67,7 +68,7 @@ extension Exercise {
     let hasGoal: Bool = assignment.goals.contains { !$0.isKept }
     return assignment.goals.enumerated()
       .filter { results[$0.offset].isReached && !($0.element.isKept && hasGoal) }
-      .map { (numbers[$0.offset], $0.element) }
+      .map { (lineNumbers[$0.offset], $0.element) }
   }
 }
 
@@ -77,7 +78,7 @@ extension Condition {
     switch self {
     case .time(let instant): [instant]
     case .not(let inner), .among(_, let inner): inner.instants
-    case .and(let one, let other), .or(let one, let other): one.instants + other.instants
+    case .and(let left, let right), .or(let left, let right): left.instants + right.instants
     default: []
     }
   }

@@ -22,7 +22,7 @@ extension Exercise {
       let text: String =
         "this is a session of another \(kind)\(other); "
         + "hand in a session of \"\(title)\", or its commands, one on each line"
-      return refuse(name, Grade.Problem(line: 1, text: text))
+      return rejectionGrade(name, Grade.Problem(line: 1, text: text))
     }
     let saved: [SubmittedSession.Move] = session.moves.compactMap {
       $0.part(after: 0, upTo: session.savedStep)
@@ -32,8 +32,8 @@ extension Exercise {
     let undone: [SubmittedSession.Move] = session.moves.filter { $0.end > session.savedStep }
     if !run.attempt.isSolved, !undone.isEmpty {
       // A student who has solved the task may go back to look at it before saving.
-      let whole: SubmissionRun = replay(session.moves, of: session)
-      if whole.attempt.isSolved { run = whole }
+      let fullRun: SubmissionRun = replay(session.moves, of: session)
+      if fullRun.attempt.isSolved { run = fullRun }
     }
     var grade: Grade = run.grade(named: name)
     grade.problem =
@@ -46,7 +46,7 @@ extension Exercise {
 
   private static func problem(undone: [SubmittedSession.Move], at step: Int) -> Grade.Problem? {
     for move in undone {
-      guard case .command(let command) = move.action, command.counts else { continue }
+      guard case .command(let command) = move.action, command.countsTowardsLimit else { continue }
       return Grade.Problem(
         line: move.line,
         text: "`\(command.text)` does not count, because the session was saved before it, "
@@ -60,21 +60,22 @@ extension Exercise {
   {
     let lines: [Submission.Line] = moves.compactMap { move in
       switch move.action {
-      case .steps(let count): Submission.Line(number: move.line, act: .steps(count))
-      case .wait(let time): Submission.Line(number: move.line, act: .command(.run(time)))
-      case .command(let command): Submission.Line(number: move.line, act: .command(command))
+      case .steps(let count): Submission.Line(number: move.line, action: .steps(count))
+      case .wait(let time): Submission.Line(number: move.line, action: .command(.run(time)))
+      case .command(let command): Submission.Line(number: move.line, action: .command(command))
       case .skipped: nil
       }
     }
     var run: SubmissionRun = SubmissionRun(self, isRecorded: true)
-    run.play(described(lines, recordedWith: session.scenario.configuration.seed))
+    run.play(withMessageDescriptions(lines, recordedWith: session.scenario.configuration.seed))
     return run
   }
 
   /// Rewrites commands to select messages by description if the session used another seed.
   ///
   /// Key presses are recorded with message numbers, which depend on the seed.
-  private func described(_ lines: [Submission.Line], recordedWith seed: UInt64) -> [Submission.Line]
+  private func withMessageDescriptions(_ lines: [Submission.Line], recordedWith seed: UInt64)
+    -> [Submission.Line]
   {
     guard seed != history.world.configuration.seed,
       let original = try? Exercise(scenario, seed: seed)
@@ -82,9 +83,10 @@ extension Exercise {
     var run: SubmissionRun = SubmissionRun(original, isRecorded: true)
     return lines.map { line in
       defer { run.play([line]) }
-      guard run.problem == nil, case .command(let command) = line.act else { return line }
+      guard run.problem == nil, case .command(let command) = line.action else { return line }
       return Submission.Line(
-        number: line.number, act: .command(command.described(in: run.history.world)))
+        number: line.number,
+        action: .command(command.withMessageDescriptions(in: run.history.world)))
     }
   }
 }

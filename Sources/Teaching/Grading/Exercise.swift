@@ -12,7 +12,7 @@ package struct Exercise: Sendable {
   let scenario: Scenario
 
   /// The maximum number of steps that a submission may take; a longer run is treated as endless.
-  package static let mostSteps = 20_000
+  package static let maxSteps = 20_000
 
   /// Plays a scenario up to its task.
   ///
@@ -26,14 +26,14 @@ package struct Exercise: Sendable {
         line: 1, column: 1, problem: "this scenario has no task with a goal",
         expected: "lines such as `task \"…\"` and `goal R1 executed 1`")
     }
-    var before = scenario
-    before.lines = Array(scenario.lines[..<line])
-    before.session = nil
-    if let seed { before.configuration.seed = seed }
+    var setup = scenario
+    setup.lines = Array(scenario.lines[..<line])
+    setup.session = nil
+    if let seed { setup.configuration.seed = seed }
     // Use ideal signatures: they behave the same for a submission, and real ones would take nearly
     // all of the time.
-    before.configuration.scheme = .ideal
-    var player = ScenarioPlayer(before, limit: 10 * Self.mostSteps)
+    setup.configuration.scheme = .ideal
+    var player = ScenarioPlayer(setup, limit: 10 * Self.maxSteps)
     try player.play()
     if let failed = player.outcomes.first(where: { !$0.passed }) {
       throw LanguageError(

@@ -29,6 +29,6 @@ package struct Grade: Hashable, Sendable {
   }
 
   package var points: Int { goals.reduce(0) { $0 + ($1.isReached ? $1.points : 0) } }
-  package var mostPoints: Int { goals.reduce(0) { $0 + $1.points } }
+  package var maxPoints: Int { goals.reduce(0) { $0 + $1.points } }
   package var hasFullMarks: Bool { goals.allSatisfy(\.isReached) }
 }

@@ -11,7 +11,7 @@ extension GradeReport {
     let rows: [[String]] = grades.map { grade in
       let problem: String = grade.problem.map { "line \($0.line): \($0.text)" } ?? ""
       return [
-        (grade.student ?? grade.name).escapedForCSV, "\(grade.points)", "\(grade.mostPoints)",
+        (grade.student ?? grade.name).escapedForCSV, "\(grade.points)", "\(grade.maxPoints)",
         "\(grade.commands)", grade.name.escapedForCSV, problem.escapedForCSV,
       ] + grade.goals.map { "\($0.isReached ? $0.points : 0)" }
     }

@@ -14,7 +14,7 @@ extension GradeReport {
             .object(
               [
                 ("name", .string(grade.name)), ("points", .number(grade.points)),
-                ("most_points", .number(grade.mostPoints)),
+                ("most_points", .number(grade.maxPoints)),
                 ("commands", .number(grade.commands)),
                 (
                   "problem",
@@ -72,7 +72,7 @@ extension GradeReport {
   func classroom50(_ grade: Grade, _ context: Context) -> JSON {
     .object(
       [("schema", .string("classroom50/result/v1"))] + context.map { ($0.0, .string($0.1)) } + [
-        ("score", .number(grade.points)), ("max-score", .number(grade.mostPoints)),
+        ("score", .number(grade.points)), ("max-score", .number(grade.maxPoints)),
         (
           "tests",
           .array(
@@ -97,7 +97,7 @@ extension GradeReport {
       return .object([
         ("version", .number(3)), ("status", .string("error")),
         // Exercism obeys terminal escape codes in messages.
-        ("message", .string("line \(problem.line): \(problem.text)".visible)),
+        ("message", .string("line \(problem.line): \(problem.text)".escapingControls)),
         ("tests", .array([])),
       ])
     }

@@ -4,11 +4,11 @@ internal import FileFormats
 extension GradeReport {
   /// JUnit XML, a suite for each submission.
   var junit: String {
-    let all = grades.flatMap(\.goals)
+    let allGoals = grades.flatMap(\.goals)
     var lines = [
       "<?xml version=\"1.0\" encoding=\"UTF-8\"?>",
-      "<testsuites name=\"\(exercise.escapedForXML)\" tests=\"\(all.count)\" "
-        + "failures=\"\(all.count { !$0.isReached })\">",
+      "<testsuites name=\"\(exercise.escapedForXML)\" tests=\"\(allGoals.count)\" "
+        + "failures=\"\(allGoals.count { !$0.isReached })\">",
     ]
     for grade in grades {
       lines.append(
@@ -31,9 +31,9 @@ extension GradeReport {
   /// The report in version 13 of the Test Anything Protocol, the latest that Perl's `prove`
   /// supports.
   var tap: String {
-    let all = grades.flatMap { grade in grade.goals.map { (grade, $0) } }
-    var lines = ["TAP version 13", "1..\(all.count)"]
-    for (number, (grade, goal)) in all.enumerated() {
+    let allGoals = grades.flatMap { grade in grade.goals.map { (grade, $0) } }
+    var lines = ["TAP version 13", "1..\(allGoals.count)"]
+    for (number, (grade, goal)) in allGoals.enumerated() {
       let name = "\(grade.name): \(goal.text)".escapedForTAP
       lines.append("\(goal.isReached ? "ok" : "not ok") \(number + 1) - \(name)")
       if !goal.isReached {

@@ -17,7 +17,7 @@ package struct GradeReport: Sendable {
 
     /// Whether the format describes a single submission, so that each submission needs its own
     /// file.
-    package var isOfOne: Bool { [.gradescope, .classroom50, .exercism].contains(self) }
+    package var isSingleSubmission: Bool { [.gradescope, .classroom50, .exercism].contains(self) }
   }
 
   /// The key-value pairs that Classroom 50 supplies about a submission and expects back in the
@@ -41,11 +41,11 @@ package struct GradeReport: Sendable {
   private var plain: String {
     var lines: [String] = []
     for grade in grades {
-      lines.append("\(grade.name): \(grade.points) of \(grade.mostPoints) points")
+      lines.append("\(grade.name): \(grade.points) of \(grade.maxPoints) points")
       if let problem = grade.problem { lines.append("  line \(problem.line): \(problem.text)") }
       for goal in grade.goals {
-        let place = goal.step.map { " (step \($0))" } ?? ""
-        lines.append("  \(goal.isReached ? "+" : "-")\(goal.points) \(goal.text)\(place)")
+        let stepSuffix = goal.step.map { " (step \($0))" } ?? ""
+        lines.append("  \(goal.isReached ? "+" : "-")\(goal.points) \(goal.text)\(stepSuffix)")
         lines += goal.reasons.map { "       \($0)" }
       }
     }
@@ -53,7 +53,7 @@ package struct GradeReport: Sendable {
       lines.append(
         "\(grades.count(where: \.hasFullMarks)) of \(grades.count) submissions reached every goal")
     }
-    return lines.map { $0.visible + "\n" }.joined()
+    return lines.map { $0.escapingControls + "\n" }.joined()
   }
 }
 
@@ -61,6 +61,7 @@ extension Grade {
   /// Returns the reasons why a goal was missed, one per line, or an empty string if it was reached.
   func explanation(_ goal: Goal) -> String {
     let problem = problem.map { ["line \($0.line): \($0.text)"] } ?? []
-    return goal.isReached ? "" : (problem + goal.reasons).map(\.visible).joined(separator: "\n")
+    return goal.isReached
+      ? "" : (problem + goal.reasons).map(\.escapingControls).joined(separator: "\n")
   }
 }

@@ -8,10 +8,10 @@ package struct Submission: Sendable {
   /// One line to carry out.
   struct Line: Sendable {
     let number: Int
-    let act: Act
+    let action: Action
   }
 
-  enum Act: Sendable {
+  enum Action: Sendable {
     /// Raw text, parsed only just before it runs, because `primary` means the primary at that
     /// moment.
     case typed(String)
@@ -30,11 +30,11 @@ package struct Submission: Sendable {
   let content: Content
 
   /// The maximum number of commands that are run for one submission.
-  static let mostCommands: Int = 1_000
+  static let maxCommands: Int = 1_000
   /// The maximum size of a submitted list of commands.
-  private static let longestList: Int = 100_000
+  private static let maxCommandListBytes: Int = 100_000
   /// The maximum size of a submitted file; only a saved session may be this large.
-  package static let longest: Int = 16_000_000
+  package static let maxFileBytes: Int = 16_000_000
 
   /// Reads the bytes of a file, in any encoding that ``DecodedText`` knows.
   package init(_ name: String, bytes: [UInt8], in world: World) {
@@ -48,7 +48,8 @@ package struct Submission: Sendable {
     self.name = name
     do throws(LanguageError) {
       content =
-        try SubmittedSession(text, in: world.configuration).map(Content.session) ?? Self.list(text)
+        try SubmittedSession(text, in: world.configuration).map(Content.session)
+        ?? Self.commandList(text)
     } catch { content = .unreadable(Grade.Problem(error)) }
   }
 
@@ -58,20 +59,21 @@ package struct Submission: Sendable {
     content = .unreadable(Grade.Problem(line: 1, text: problem))
   }
 
-  private static func list(_ text: String) -> Content {
-    guard text.utf8.count <= longestList else {
-      let limit: String = "at most \(longestList / 1_000) kB of commands, or a saved session"
+  private static func commandList(_ text: String) -> Content {
+    guard text.utf8.count <= maxCommandListBytes else {
+      let limit: String =
+        "at most \(maxCommandListBytes / 1_000) kB of commands, or a saved session"
       return .unreadable(Grade.Problem(line: 1, text: "the file is too long; expected \(limit)"))
     }
     return .lines(
       TextLines(text).enumerated().filter { !TextLines.isBlank($0.element) }
-        .map { Line(number: $0.offset + 1, act: .typed($0.element)) })
+        .map { Line(number: $0.offset + 1, action: .typed($0.element)) })
   }
 }
 
-extension Submission.Act {
+extension Submission.Action {
   /// Returns the action with its text parsed, and throws unless the text is a command or `step`.
-  func parsed(in world: World) throws(LanguageError) -> Submission.Act {
+  func parsed(in world: World) throws(LanguageError) -> Submission.Action {
     guard case .typed(let text) = self else { return self }
     switch try Scenario.Statement(typed: text, in: world) {
     case .command(let command): return .command(command)

@@ -14,8 +14,8 @@ struct SubmissionRun {
   ///
   /// A session recorded with another seed may step past the last event, which is not an error.
   private let isRecorded: Bool
-  private var stepsLeft: Int = Exercise.mostSteps
-  private var commandsLeft: Int = Submission.mostCommands
+  private var stepsLeft: Int = Exercise.maxSteps
+  private var commandsLeft: Int = Submission.maxCommands
 
   init(_ exercise: Exercise, isRecorded: Bool = false) {
     history = exercise.history
@@ -27,7 +27,7 @@ struct SubmissionRun {
   mutating func play(_ lines: [Submission.Line]) {
     for line in lines {
       if problem != nil || (isRecorded && attempt.isSolved && !attempt.commands.isEmpty) { return }
-      problem = play(line.act).map { Grade.Problem(line: line.number, text: $0) }
+      problem = play(line.action).map { Grade.Problem(line: line.number, text: $0) }
     }
   }
 
@@ -35,24 +35,26 @@ struct SubmissionRun {
   mutating func wait() { attempt.wait(in: &history, atMost: stepsLeft) }
 
   /// Performs the action, and returns an error message if it fails.
-  private mutating func play(_ act: Submission.Act) -> String? {
-    switch act {
+  private mutating func play(_ action: Submission.Action) -> String? {
+    switch action {
     case .typed:
-      guard commandsLeft > 0 else { return Self.tooLong }
+      guard commandsLeft > 0 else { return Self.tooLongMessage }
       let left: Int = commandsLeft - 1
       defer { commandsLeft = left }
       do throws(LanguageError) {
-        return play(try act.parsed(in: history.world))
+        return play(try action.parsed(in: history.world))
       } catch { return error.message }
     case .steps(let count):
       let failure: String? = proceed(ResumableOperation(.forward(count)), "step \(count)")
       return isRecorded && history.world.next == nil ? nil : failure
-    case .command(let command) where !command.counts:
+    case .command(let command) where !command.countsTowardsLimit:
       return proceed(ResumableOperation(command), command.text)
     case .command(let command):
-      guard commandsLeft > 0 else { return Self.tooLong }
+      guard commandsLeft > 0 else { return Self.tooLongMessage }
       commandsLeft -= 1
-      if let obstacle = attempt.assignment.obstacle(to: command) ?? gap(leftBy: command) {
+      if let obstacle = attempt.assignment.rejectionReason(for: command)
+        ?? sequenceGapError(for: command)
+      {
         return "`\(command.text)`: \(obstacle)"
       }
       let before: (History, Attempt) = (history, attempt)
@@ -69,22 +71,22 @@ struct SubmissionRun {
   ///
   /// A view change fills the gap below that number. Watermarks bound the gap, so the check applies
   /// only where they may be missing.
-  private func gap(leftBy command: Command) -> String? {
+  private func sequenceGapError(for command: Command) -> String? {
     guard let claimed = command.claimedSequence else { return nil }
     let world: World = history.world
     let hasWatermarks: Bool =
-      world.settings.protocol.hasCheckpoints && !attempt.assignment.allowed.contains("rule")
+      world.settings.protocol.hasCheckpoints && !attempt.assignment.allowedCommands.contains("rule")
       && !world.rulesOff.contains(.withinWatermarks) && !world.rulesOff.contains(.garbageCollection)
     let executed: Int = world.members.replicas.map { world.lastExecuted(of: $0).number }.max() ?? 0
-    let highest: Int = executed + Self.widestGap
+    let highest: Int = executed + Self.maxSequenceGap
     return hasWatermarks || claimed.number <= highest
       ? nil : "this sequence number is too high to simulate; use at most \(highest)"
   }
 
-  private static let widestGap: Int = 250
+  private static let maxSequenceGap: Int = 250
 
-  private static let tooLong: String =
-    "the submission is too long (expected at most \(Submission.mostCommands) commands)"
+  private static let tooLongMessage: String =
+    "the submission is too long (expected at most \(Submission.maxCommands) commands)"
 
   /// Runs the operation one step at a time, so that the goals are checked after each step.
   ///
@@ -96,16 +98,16 @@ struct SubmissionRun {
   {
     var resumableOperation: ResumableOperation = resumableOperation
     while stepsLeft > 0 {
-      var one: Int = 1
+      var stepBudget: Int = 1
       do throws(CommandError) {
-        let isDone: Bool = try resumableOperation.proceed(in: &history, for: &one)
+        let isDone: Bool = try resumableOperation.proceed(in: &history, for: &stepBudget)
         stepsLeft -= 1
         attempt.advance(with: history)
         if let breach = attempt.breach { return "`\(text())`: \(breach.text)" }
         if isDone { return nil }
       } catch { return "`\(text())`: \(error.description)" }
     }
-    return "`\(text())` exceeds the limit of \(Exercise.mostSteps) steps"
+    return "`\(text())` exceeds the limit of \(Exercise.maxSteps) steps"
   }
 
   func grade(named name: String) -> Grade {
@@ -113,7 +115,7 @@ struct SubmissionRun {
       let isReached: Bool = attempt.isReached(index)
       return Grade.Goal(
         text: goal.text ?? goal.condition.text, points: goal.points, isReached: isReached,
-        step: attempt.decided[index], reasons: isReached ? [] : reasons(missing: goal, index))
+        step: attempt.goalSteps[index], reasons: isReached ? [] : reasons(missing: goal, index))
     }
     return Grade(name: name, goals: goals, problem: problem, commands: attempt.commands.count)
   }
@@ -124,7 +126,7 @@ struct SubmissionRun {
     if !reasons.isEmpty { return reasons }
     guard goal.isKept else { return ["the goal was not reached by step \(world.step)"] }
     return [
-      attempt.decided[index].map { "the condition stopped holding at step \($0)" }
+      attempt.goalSteps[index].map { "the condition stopped holding at step \($0)" }
         ?? "this goal counts only if another goal is reached"
     ]
   }

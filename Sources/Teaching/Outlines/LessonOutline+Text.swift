@@ -6,12 +6,12 @@ package import Scenarios
 extension LessonOutline {
   /// The lesson's metadata, such as audience and duration, without empty entries.
   private var facts: [(name: String, text: String)] {
-    let about = scenario.about
+    let about = scenario.metadata
     return [
       ("Audience", about.audience ?? ""),
       ("Time", about.minutes.map { "\($0) minutes" } ?? ""),
       ("Sections of the paper", about.sections.joined(separator: ", ")),
-      ("Prerequisites", about.needs.joined(separator: ", ")),
+      ("Prerequisites", about.prerequisites.joined(separator: ", ")),
       ("Questions answered", about.topics.map(\.question).joined(separator: " ")),
     ].filter { !$0.1.isEmpty }
   }
@@ -85,7 +85,7 @@ package struct CourseIndex: Sendable {
       "|---|---|---|---|",
     ]
     for (name, scenario) in lessons {
-      let about = scenario.about
+      let about = scenario.metadata
       lines.append(
         "| `\(name)` | \((scenario.title ?? "").escapedForMarkdown) | \(about.minutes.map(String.init) ?? "") | "
           + "\(about.sections.joined(separator: ", ").escapedForMarkdown) |")
@@ -96,13 +96,13 @@ package struct CourseIndex: Sendable {
       "|---|---|---|---|---|",
     ]
     for topic in CourseTopic.allCases {
-      func names(_ pages: [(name: String, scenario: Scenario)]) -> [String] {
-        pages.filter { $0.scenario.about.topics.contains(topic) }.map { "`\($0.name)`" }
+      func names(_ entries: [(name: String, scenario: Scenario)]) -> [String] {
+        entries.filter { $0.scenario.metadata.topics.contains(topic) }.map { "`\($0.name)`" }
       }
       let kinds = QuizKind.allCases.filter { $0.topic == topic }.map { "`--kind \($0.word)`" }
-      let answers = names(lessons).joined(separator: ", ")
+      let lessonNames = names(lessons).joined(separator: ", ")
       lines.append(
-        "| `\(topic.word)` | \(topic.question) | \(topic.section) | \(topic.isLater ? "no lesson" : answers) | "
+        "| `\(topic.word)` | \(topic.question) | \(topic.section) | \(topic.isUncovered ? "no lesson" : lessonNames) | "
           + "\((kinds + names(exercises)).joined(separator: ", ")) |")
     }
     return lines.joined(separator: "\n") + "\n"

@@ -9,78 +9,88 @@ internal import Simulation
 extension QuestionGenerator {
   /// Asks which phase a sequence number has reached at a replica.
   func phase(_ randomSource: inout RandomSource) -> QuestionDraft? {
-    guard let (own, facts) = place(&randomSource, where: { _, facts in facts.prePrepare != nil })
+    guard
+      let (replica, slot) = randomSlot(&randomSource, where: { _, slot in slot.prePrepare != nil })
     else {
       return nil
     }
-    func milestone(_ replica: Replica) -> Milestone? {
-      Milestone.allCases.last { $0.isReached(facts.sequence, at: replica) }
+    func milestone(_ candidate: Replica) -> Milestone? {
+      Milestone.allCases.last { $0.isReached(slot.sequence, at: candidate) }
     }
     // After a tentative execution, both "prepared" and "executed" would be fair answers.
-    guard let right = milestone(own), right != .executed, own.tentative?.sequence != facts.sequence
+    guard let reachedPhase = milestone(replica), reachedPhase != .executed,
+      replica.tentative?.sequence != slot.sequence
     else { return nil }
     var draft = QuestionDraft(
-      subject: QuizSubject(replica: own.id, sequence: facts.sequence), given: evidence(own, facts),
-      text: "Which phase has \(facts.sequence.label) reached at \(own.id)?", right: right.word,
-      reasons: formatter.reasons(.cell(own.id, right, facts.sequence), in: world))
-    if let other = other(than: own, milestone) {
-      draft.add(other.value.word, "that is the answer for \(other.id), not for \(own.id)")
+      subject: QuizSubject(replica: replica.id, sequence: slot.sequence),
+      premise: slotDescription(replica, slot),
+      text: "Which phase has \(slot.sequence.label) reached at \(replica.id)?",
+      correctAnswer: reachedPhase.name,
+      reasons: formatter.reasons(.milestone(replica.id, reachedPhase, slot.sequence), in: world))
+    if let other = differingReplica(than: replica, milestone) {
+      draft.add(other.value.name, "that is the answer for \(other.id), not for \(replica.id)")
     }
-    switch right {
+    switch reachedPhase {
     case .prePrepared:
       draft.add(
-        Milestone.prepared.word,
+        Milestone.prepared.name,
         "prepared requires 2f = \(cluster.prepares) matching PREPAREs (section 4.2)")
-      draft.add(Milestone.committed.word, .phasesAddUp)
+      draft.add(Milestone.committed.name, .phasesAddUp)
     case .prepared:
-      draft.add(Milestone.committed.word, .preparedIsDecided)
-      draft.add(Milestone.prePrepared.word, .onePrepareMore)
+      draft.add(Milestone.committed.name, .preparedIsDecided)
+      draft.add(Milestone.prePrepared.name, .onePrepareMore)
     default:
       draft.add(
-        Milestone.executed.word,
+        Milestone.executed.name,
         "a request executes only after all lower sequence numbers have executed (section 4.2)")
       draft.add(
-        Milestone.prepared.word, "\(own.id) also has enough COMMITs to commit (section 4.2)")
+        Milestone.prepared.name, "\(replica.id) also has enough COMMITs to commit (section 4.2)")
     }
     return draft
   }
 
   /// Asks how many more votes a replica needs to reach 2f PREPAREs or 2f + 1 COMMITs.
-  func missing(_ kind: VoteKind, _ randomSource: inout RandomSource) -> QuestionDraft? {
-    func tally(_ facts: SlotSummary) -> QuorumTally {
-      kind == .prepare ? facts.prepares : facts.commits
+  func missingVotes(_ kind: VoteKind, _ randomSource: inout RandomSource) -> QuestionDraft? {
+    func tally(_ slot: SlotSummary) -> QuorumTally {
+      kind == .prepare ? slot.prepares : slot.commits
     }
-    func missing(_ facts: SlotSummary) -> Int { tally(facts).need - tally(facts).have }
+    func votesNeeded(_ slot: SlotSummary) -> Int { tally(slot).need - tally(slot).have }
     /// Whether the replica is still collecting votes for the slot: it is in the current view and
     /// not yet executed (§4.2).
-    func isOpen(_ own: Replica, _ facts: SlotSummary) -> Bool {
-      own.isActive && facts.prePrepare?.view == own.view && facts.sequence > own.lastExecuted
+    func isOpen(_ replica: Replica, _ slot: SlotSummary) -> Bool {
+      replica.isActive && slot.prePrepare?.view == replica.view
+        && slot.sequence > replica.lastExecuted
     }
     guard
-      let (own, facts) = place(
-        &randomSource, where: { own, facts in isOpen(own, facts) && missing(facts) > 0 })
+      let (replica, slot) = randomSlot(
+        &randomSource, where: { replica, slot in isOpen(replica, slot) && votesNeeded(slot) > 0 })
     else { return nil }
-    let (have, need, left) = (tally(facts).have, tally(facts).need, missing(facts))
-    let word = kind.message.rawValue
+    let (have, need, missingCount) = (tally(slot).have, tally(slot).need, votesNeeded(slot))
+    let messageName = kind.message.rawValue
     var draft = QuestionDraft(
-      subject: QuizSubject(replica: own.id, sequence: facts.sequence), given: evidence(own, facts),
-      text: "How many more \(word)s does \(own.id) need?", right: "\(left)",
+      subject: QuizSubject(replica: replica.id, sequence: slot.sequence),
+      premise: slotDescription(replica, slot),
+      text: "How many more \(messageName)s does \(replica.id) need?",
+      correctAnswer: "\(missingCount)",
       reasons: [
         kind == .prepare
-          ? "\(own.id) needs 2f = \(need) matching PREPAREs and has \(have) (section 4.2)"
-          : "\(own.id) needs 2f + 1 = \(need) matching COMMITs and has \(have) (section 4.2)"
+          ? "\(replica.id) needs 2f = \(need) matching PREPAREs and has \(have) (section 4.2)"
+          : "\(replica.id) needs 2f + 1 = \(need) matching COMMITs and has \(have) (section 4.2)"
       ])
     if kind == .prepare {
-      draft.add("\(left + 1)", .onePrepareMore)
+      draft.add("\(missingCount + 1)", .onePrepareMore)
     } else {
-      if cluster.weak > have { draft.add("\(cluster.weak - have)", .clientsQuorumInside) }
-      draft.add("\(max(left - facts.prepares.have, 0))", .phasesAddUp)
+      if cluster.weakQuorum > have {
+        draft.add("\(cluster.weakQuorum - have)", .clientsQuorumInside)
+      }
+      draft.add("\(max(missingCount - slot.prepares.have, 0))", .phasesAddUp)
     }
     draft.add(
-      "\(need)", "\(own.id) needs \(need) in total and already has \(have)")
-    if left > 1 {
+      "\(need)", "\(replica.id) needs \(need) in total and already has \(have)")
+    if missingCount > 1 {
       draft.add(
-        "\(left - 1)", "that makes \(need - 1) in total, but \(need) are needed (section 4.2)")
+        "\(missingCount - 1)",
+        "that makes \(need - 1) in total, but \(need) are needed (section 4.2)")
     }
     draft.add(
       "\(cluster.replicaCount)",
@@ -90,46 +100,48 @@ extension QuestionGenerator {
 
   /// Asks which in-flight message lets a replica execute, found by delivering each in a copy of the
   /// simulation.
-  func executes(_ randomSource: inout RandomSource) -> QuestionDraft? {
+  func executionTrigger(_ randomSource: inout RandomSource) -> QuestionDraft? {
     // With tentative execution a PREPARE, not a COMMIT, triggers the execution (§5.1).
     guard !settings.executesTentatively else { return nil }
     let inFlight = world.inFlight
-    var (right, wrong): ([(Envelope, Replica)], [(Envelope, Replica)]) = ([], [])
-    for own in correct {
-      for envelope in inFlight.filter({ $0.to == .replica(own.id) }).prefix(12) {
-        var after = world
-        guard let events = try? after.perform(.deliver(.number(envelope.id))),
+    var (correctChoices, wrongChoices): ([(Envelope, Replica)], [(Envelope, Replica)]) = ([], [])
+    for replica in correctReplicas {
+      for envelope in inFlight.filter({ $0.to == .replica(replica.id) }).prefix(12) {
+        var trialWorld = world
+        guard let events = try? trialWorld.perform(.deliver(.number(envelope.id))),
           !settings.usesMACs || !events.contains(where: isRejectionOfMAC)
         else { continue }
-        let isDone = after.lastExecuted(of: own.id) > own.lastExecuted
-        if !isDone {
-          wrong.append((envelope, own))
+        let didExecute = trialWorld.lastExecuted(of: replica.id) > replica.lastExecuted
+        if !didExecute {
+          wrongChoices.append((envelope, replica))
         } else if envelope.message.kind == .commit {
-          right.append((envelope, own))
+          correctChoices.append((envelope, replica))
         }
       }
     }
-    guard !right.isEmpty else { return nil }
-    let (envelope, own) = randomSource.one(of: right)
+    guard !correctChoices.isEmpty else { return nil }
+    let (envelope, replica) = randomSource.element(of: correctChoices)
     // Keep only one of several messages that would appear as the same choice.
     var others: [Envelope] = []
-    for (other, _) in wrong
-    where other.to == envelope.to && told(other) != told(envelope)
-      && !others.contains(where: { told($0) == told(other) })
+    for (other, _) in wrongChoices
+    where other.to == envelope.to && choiceText(other) != choiceText(envelope)
+      && !others.contains(where: { choiceText($0) == choiceText(other) })
     {
       others.append(other)
     }
     guard others.count >= 2 else { return nil }
-    let next = own.lastExecuted.next
+    let next = replica.lastExecuted.next
     var draft = QuestionDraft(
-      subject: QuizSubject(replica: own.id, messages: [envelope.id] + others.map(\.id)),
-      given: evidence(own, world.slotSummary(of: next, at: own)),
-      text: "Which message lets \(own.id) execute if it arrives next?", right: told(envelope),
+      subject: QuizSubject(replica: replica.id, messages: [envelope.id] + others.map(\.id)),
+      premise: slotDescription(replica, world.slotSummary(of: next, at: replica)),
+      text: "Which message lets \(replica.id) execute if it arrives next?",
+      correctAnswer: choiceText(envelope),
       reasons: [
-        "this message gives \(own.id) 2f + 1 = \(cluster.quorum) matching COMMITs (section 4.2)"
+        "this message gives \(replica.id) 2f + 1 = \(cluster.quorum) matching COMMITs (section 4.2)"
       ])
     for other in others {
-      draft.add(told(other), "after this message, \(own.id) still cannot execute \(next.label)")
+      draft.add(
+        choiceText(other), "after this message, \(replica.id) still cannot execute \(next.label)")
     }
     return draft
   }
@@ -140,39 +152,40 @@ extension QuestionGenerator {
     return result.rejectsMAC
   }
 
-  private func told(_ envelope: Envelope) -> String {
+  private func choiceText(_ envelope: Envelope) -> String {
     "\(formatter.short(envelope.message)) from \(envelope.from)"
   }
 
   /// Asks which sequence numbers a replica accepts: h < n <= H (§4.2, §4.3).
   func window(_ randomSource: inout RandomSource) -> QuestionDraft? {
-    guard !correct.isEmpty else { return nil }
-    let own = randomSource.one(of: correct)
-    guard own.startOfView == own.low else { return nil }
-    func window(_ replica: Replica) -> String {
-      "\(replica.low.number + 1) to \(replica.high.number)"
+    guard !correctReplicas.isEmpty else { return nil }
+    let replica = randomSource.element(of: correctReplicas)
+    guard replica.startOfView == replica.low else { return nil }
+    func acceptedRange(_ candidate: Replica) -> String {
+      "\(candidate.low.number + 1) to \(candidate.high.number)"
     }
     var draft = QuestionDraft(
-      subject: QuizSubject(replica: own.id),
-      given:
-        "\(own.id)'s last stable checkpoint is at \(own.low.label), its last executed sequence number is "
-        + "\(own.lastExecuted.number), and the log size (L) is \(settings.logSize).",
-      text: "For which sequence numbers does \(own.id) accept a PRE-PREPARE?", right: window(own),
+      subject: QuizSubject(replica: replica.id),
+      premise:
+        "\(replica.id)'s last stable checkpoint is at \(replica.low.label), its last executed sequence number is "
+        + "\(replica.lastExecuted.number), and the log size (L) is \(settings.logSize).",
+      text: "For which sequence numbers does \(replica.id) accept a PRE-PREPARE?",
+      correctAnswer: acceptedRange(replica),
       reasons: [
-        "the sequence number must be above the low watermark (h = \(own.low.number)) and at most "
-          + "the high watermark (H = \(own.high.number)); see sections 4.2 and 4.3"
+        "the sequence number must be above the low watermark (h = \(replica.low.number)) and at most "
+          + "the high watermark (H = \(replica.high.number)); see sections 4.2 and 4.3"
       ])
-    if let other = other(than: own, window) {
-      draft.add(other.value, "that is the answer for \(other.id), not for \(own.id)")
+    if let other = differingReplica(than: replica, acceptedRange) {
+      draft.add(other.value, "that is the answer for \(other.id), not for \(replica.id)")
     }
     draft.add(
-      "\(own.lastExecuted.number + 1) to \(own.high.number)",
+      "\(replica.lastExecuted.number + 1) to \(replica.high.number)",
       "executed sequence numbers above the low watermark are also accepted (section 4.2)")
     draft.add(
-      "\(own.low.number) to \(own.high.number)",
+      "\(replica.low.number) to \(replica.high.number)",
       "the sequence number must be strictly above the low watermark (section 4.2)")
     draft.add(
-      "\(own.low.number + 1) and all above", "the high watermark limits the log (section 4.3)")
+      "\(replica.low.number + 1) and all above", "the high watermark limits the log (section 4.3)")
     return draft
   }
 }

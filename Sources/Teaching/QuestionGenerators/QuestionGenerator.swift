@@ -19,17 +19,17 @@ struct QuestionGenerator {
   var settings: Settings { world.settings }
 
   /// The non-faulty replicas, which are the ones that questions ask about.
-  var correct: [Replica] { world.correct.compactMap(world.pbft) }
+  var correctReplicas: [Replica] { world.correct.compactMap(world.pbft) }
 
   /// Picks a random correct replica and one of its log slots that satisfy `isWanted`.
-  func place(
+  func randomSlot(
     _ randomSource: inout RandomSource, where isWanted: (Replica, SlotSummary) -> Bool
-  ) -> (own: Replica, facts: SlotSummary)? {
-    let places = correct.flatMap { own in
-      world.slotsInUse(at: own).filter { $0.sequence > own.low && isWanted(own, $0) }
-        .map { (own, $0) }
+  ) -> (replica: Replica, slot: SlotSummary)? {
+    let candidates = correctReplicas.flatMap { replica in
+      world.slotsInUse(at: replica).filter { $0.sequence > replica.low && isWanted(replica, $0) }
+        .map { (replica, $0) }
     }
-    return places.isEmpty ? nil : randomSource.one(of: places)
+    return candidates.isEmpty ? nil : randomSource.element(of: candidates)
   }
 
   func name(_ digest: Digest) -> String { formatter.name(of: digest) }
@@ -40,29 +40,31 @@ struct QuestionGenerator {
   }
 
   /// Describes the PRE-PREPARE and the matching votes that a replica has for a sequence number.
-  func evidence(_ own: Replica, _ facts: SlotSummary) -> String {
+  func slotDescription(_ replica: Replica, _ slot: SlotSummary) -> String {
     let proposal =
-      facts.prePrepare.map { "\($0.replica)'s PRE-PREPARE for \(name($0.digest))" }
+      slot.prePrepare.map { "\($0.replica)'s PRE-PREPARE for \(name($0.digest))" }
       ?? "no PRE-PREPARE"
     func votes(_ votes: [SlotSummary.Vote], _ kind: String) -> String {
-      let matching = votes.filter(facts.matches).map(\.replica)
+      let matching = votes.filter(slot.matches).map(\.replica)
       if matching.isEmpty { return "no matching \(kind)s" }
       let noun: String = matching.count == 1 ? "a matching \(kind)" : "matching \(kind)s"
       return "\(noun) from \(list(matching))"
     }
     return
-      "There are \(cluster.replicaCount) replicas, and \(own.id) is in view \(own.view.name). "
-      + "For \(facts.sequence.label) it has \(proposal), "
-      + "\(votes(facts.preparers, "PREPARE")), and \(votes(facts.committers, "COMMIT"))."
+      "There are \(cluster.replicaCount) replicas, and \(replica.id) is in view \(replica.view.name). "
+      + "For \(slot.sequence.label) it has \(proposal), "
+      + "\(votes(slot.prepareVotes, "PREPARE")), and \(votes(slot.commitVotes, "COMMIT"))."
   }
 
   /// Finds another correct replica for which `value` differs, to use its value as a wrong answer.
-  func other<Value: Equatable>(
-    than own: Replica, _ value: (Replica) -> Value?
+  func differingReplica<Value: Equatable>(
+    than subject: Replica, _ value: (Replica) -> Value?
   ) -> (id: ReplicaID, value: Value)? {
-    let here = value(own)
-    for replica in correct where replica.id != own.id {
-      if let there = value(replica), there != here { return (replica.id, there) }
+    let subjectValue = value(subject)
+    for replica in correctReplicas where replica.id != subject.id {
+      if let otherValue = value(replica), otherValue != subjectValue {
+        return (replica.id, otherValue)
+      }
     }
     return nil
   }

@@ -18,12 +18,12 @@ package struct Quiz: Sendable {
   }
 
   /// Returns the reason why no questions can be generated for this cluster, or nil if they can.
-  package static func obstacle(in world: World) -> String? {
-    if !world.supports(.generatedLessons) { return world.refusalForGuests }
-    if !world.rulesOff.isEmpty || !world.cluster.hasRightSize {
+  package static func unavailableReason(in world: World) -> String? {
+    if !world.supports(.generatedLessons) { return world.pbftOnlyMessage }
+    if !world.rulesOff.isEmpty || !world.cluster.hasEnoughReplicas {
       return "quiz questions assume the full protocol, but a rule is disabled"
     }
-    if !world.cluster.isOfPaper {
+    if !world.cluster.hasMinimumSize {
       return
         "quiz questions assume 3f + 1 replicas, but this cluster has \(world.cluster.replicaCount)"
     }
@@ -33,12 +33,12 @@ package struct Quiz: Sendable {
   /// Returns the next question about the cluster's state, or nil if none of the requested kinds
   /// applies.
   package mutating func next(about world: World) -> QuizItem? {
-    guard Self.obstacle(in: world) == nil else { return nil }
-    var left = kinds.filter { !recent.contains($0) }
-    var rest = recent.filter(kinds.contains)
-    while !left.isEmpty || !rest.isEmpty {
-      if left.isEmpty { (left, rest) = (rest, []) }
-      let kind = left.remove(at: randomSource.below(left.count))
+    guard Self.unavailableReason(in: world) == nil else { return nil }
+    var candidates = kinds.filter { !recent.contains($0) }
+    var fallbackKinds = recent.filter(kinds.contains)
+    while !candidates.isEmpty || !fallbackKinds.isEmpty {
+      if candidates.isEmpty { (candidates, fallbackKinds) = (fallbackKinds, []) }
+      let kind = candidates.remove(at: randomSource.below(candidates.count))
       guard let item = kind.item(world, &randomSource) else { continue }
       recent.append(kind)
       if recent.count > kinds.count / 2 { recent.removeFirst() }
@@ -48,20 +48,20 @@ package struct Quiz: Sendable {
   }
 
   /// How many draws in a row must find nothing new before the questions count as exhausted.
-  package static let patience: Int = 200
+  package static let maxConsecutiveMisses: Int = 200
 
   /// Returns up to `count` distinct questions, each about a randomly chosen step of the history.
   ///
   /// The search ends early only after `count` + 20 failed draws, of which the last `patience` were
   /// consecutive.
   package mutating func items(
-    _ count: Int, about history: History, patience: Int = Quiz.patience
+    _ count: Int, about history: History, patience: Int = Quiz.maxConsecutiveMisses
   ) -> [QuizItem] {
     var (items, misses, missesInARow): ([QuizItem], Int, Int) = ([], 0, 0)
     while items.count < count, misses < count + 20 || missesInARow < patience {
-      var there = history
-      there.seek(randomSource.below(history.end + 1))
-      guard let item = next(about: there.world),
+      var historyAtStep = history
+      historyAtStep.seek(randomSource.below(history.end + 1))
+      guard let item = next(about: historyAtStep.world),
         !items.contains(where: { $0.question.text == item.question.text })
       else {
         misses += 1

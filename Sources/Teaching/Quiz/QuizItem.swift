@@ -12,8 +12,8 @@ package struct QuizItem: Hashable, Sendable {
   package let subject: QuizSubject
 
   /// The index of the correct choice.
-  package var right: Int { solution.right.first ?? 0 }
-  package var answer: String { question.choices[right] }
+  package var correctIndex: Int { solution.correctChoices.first ?? 0 }
+  package var answer: String { question.choices[correctIndex] }
 }
 
 /// What a quiz question is about; which properties are set depends on its kind.
@@ -35,41 +35,42 @@ package struct QuizSubject: Hashable, Sendable {
 struct QuestionDraft {
   var subject = QuizSubject()
   /// The facts that a student needs to answer the question without seeing the screen.
-  var given = ""
+  var premise = ""
   var text = ""
-  var right = ""
+  var correctAnswer = ""
   /// The wrong answers with their feedback; any that equals the correct answer is dropped by
   /// `item`.
-  var wrong: [(text: String, remark: String)] = []
+  var wrongAnswers: [(text: String, remark: String)] = []
   var reasons: [String] = []
 
   mutating func add(_ text: String, _ misconception: Misconception) {
-    wrong.append((text, misconception.remark))
+    wrongAnswers.append((text, misconception.remark))
   }
 
-  mutating func add(_ text: String, _ remark: String) { wrong.append((text, remark)) }
+  mutating func add(_ text: String, _ remark: String) { wrongAnswers.append((text, remark)) }
 
   /// Builds the question with the correct choice at a random position; nil if there is no distinct
   /// wrong answer.
   func item(_ kind: QuizKind, _ randomSource: inout RandomSource) -> QuizItem? {
     var choices: [(text: String, remark: String?, message: Int?)] = []
-    for (place, wrong) in wrong.enumerated()
-    where wrong.text != right && !choices.contains(where: { $0.text == wrong.text }) {
-      let message = subject.messages.indices.contains(place + 1) ? subject.messages[place + 1] : nil
+    for (index, wrong) in wrongAnswers.enumerated()
+    where wrong.text != correctAnswer && !choices.contains(where: { $0.text == wrong.text }) {
+      let message = subject.messages.indices.contains(index + 1) ? subject.messages[index + 1] : nil
       choices.append((wrong.text, wrong.remark, message))
     }
     guard !choices.isEmpty else { return nil }
     choices = Array(choices.prefix(3))
-    choices.insert((right, nil, subject.messages.first), at: randomSource.below(choices.count + 1))
+    choices.insert(
+      (correctAnswer, nil, subject.messages.first), at: randomSource.below(choices.count + 1))
     var subject = subject
     subject.messages = choices.compactMap(\.message)
-    let place = choices.firstIndex { $0.remark == nil } ?? 0
+    let correctIndex = choices.firstIndex { $0.remark == nil } ?? 0
     return QuizItem(
       kind: kind,
       question: Question(
-        given.isEmpty ? text : "\(given) \(text)", choices: choices.map(\.text)),
+        premise.isEmpty ? text : "\(premise) \(text)", choices: choices.map(\.text)),
       solution: Solution(
-        right: [place], remarks: choices.map(\.remark), because: reasons),
+        correctChoices: [correctIndex], remarks: choices.map(\.remark), because: reasons),
       subject: subject)
   }
 }

@@ -6,13 +6,13 @@ internal import Scenarios
 extension QuizSheet {
   /// The questions in GIFT format, as specified at docs.moodle.org/en/GIFT_format.
   var gift: String {
-    var lines = ["// \(title.visible)", ""]
-    for (number, item) in items.enumerated() {
+    var lines = ["// \(title.escapingControls)", ""]
+    for (itemIndex, item) in items.enumerated() {
       lines.append(
-        "::\(name(number, item)):: \(item.question.text.escapedForGIFT) {")
-      for (place, choice) in item.question.choices.enumerated() {
-        let mark = place == item.right ? "=" : "~"
-        lines.append("  \(mark)\(choice.escapedForGIFT)#\(item.remark(place).escapedForGIFT)")
+        "::\(name(itemIndex, item)):: \(item.question.text.escapedForGIFT) {")
+      for (choiceIndex, choice) in item.question.choices.enumerated() {
+        let mark = choiceIndex == item.correctIndex ? "=" : "~"
+        lines.append("  \(mark)\(choice.escapedForGIFT)#\(item.remark(choiceIndex).escapedForGIFT)")
       }
       lines.append("}")
       lines.append("")
@@ -22,7 +22,7 @@ extension QuizSheet {
 
   /// Returns a question's name in a question bank; the name has only digits, letters, hyphens and a
   /// space.
-  func name(_ number: Int, _ item: QuizItem) -> String { "\(number + 1) \(item.kind.word)" }
+  func name(_ itemIndex: Int, _ item: QuizItem) -> String { "\(itemIndex + 1) \(item.kind.word)" }
 
   /// The questions in Moodle XML, as specified at docs.moodle.org/en/Moodle_XML_format.
   var moodle: String {
@@ -32,20 +32,21 @@ extension QuizSheet {
       "<\(tag)\(attributes)><text>\(text.escapedForXML)</text></\(tag)>"
     }
     var lines = ["<?xml version=\"1.0\" encoding=\"UTF-8\"?>", "<quiz>"]
-    for (number, item) in items.enumerated() {
+    for (itemIndex, item) in items.enumerated() {
       lines += [
         "  <question type=\"multichoice\">",
-        "    " + text("name", name(number, item), ""),
+        "    " + text("name", name(itemIndex, item), ""),
         "    " + text("questiontext", item.question.text),
         "    " + text("generalfeedback", item.reason),
         "    <defaultgrade>1</defaultgrade><single>true</single>",
         "    <shuffleanswers>true</shuffleanswers><answernumbering>abc</answernumbering>",
       ]
-      for (place, choice) in item.question.choices.enumerated() {
-        let attributes = " fraction=\"\(place == item.right ? 100 : 0)\" format=\"plain_text\""
+      for (choiceIndex, choice) in item.question.choices.enumerated() {
+        let attributes =
+          " fraction=\"\(choiceIndex == item.correctIndex ? 100 : 0)\" format=\"plain_text\""
         lines.append(
           "    <answer\(attributes)><text>\(choice.escapedForXML)</text>"
-            + text("feedback", item.remark(place)) + "</answer>")
+            + text("feedback", item.remark(choiceIndex)) + "</answer>")
       }
       lines.append("  </question>")
     }

@@ -5,18 +5,18 @@ internal import Scenarios
 extension QuizSheet {
   var markdown: String {
     var lines = ["# \(title.escapedForMarkdown)", ""]
-    for (number, item) in items.enumerated() {
-      lines += ["**\(number + 1).** \(item.question.text.escapedForMarkdown)", ""]
-      for (place, choice) in item.question.choices.enumerated() {
-        lines.append("- \(Self.letter(place))) \(choice.escapedForMarkdown)")
+    for (itemIndex, item) in items.enumerated() {
+      lines += ["**\(itemIndex + 1).** \(item.question.text.escapedForMarkdown)", ""]
+      for (choiceIndex, choice) in item.question.choices.enumerated() {
+        lines.append("- \(Self.letter(choiceIndex))) \(choice.escapedForMarkdown)")
       }
       lines.append("")
     }
-    guard hasKey else { return lines.joined(separator: "\n") }
+    guard hasAnswerKey else { return lines.joined(separator: "\n") }
     lines += ["## Key", ""]
-    for (number, item) in items.enumerated() {
+    for (itemIndex, item) in items.enumerated() {
       lines.append(
-        "\(number + 1). **\(Self.letter(item.right)))** \(item.answer.escapedForMarkdown): \(item.reason.escapedForMarkdown)"
+        "\(itemIndex + 1). **\(Self.letter(item.correctIndex)))** \(item.answer.escapedForMarkdown): \(item.reason.escapedForMarkdown)"
       )
     }
     return (lines + [""]).joined(separator: "\n")
@@ -28,10 +28,10 @@ extension QuizSheet {
         + item.question.choices.map { "<li>\($0.escapedForXML)</li>" }.joined() + "</ol></li>"
     }
     let key =
-      hasKey
+      hasAnswerKey
       ? ["<section class=\"key\"><h2>Key</h2><ol>"]
         + items.map {
-          "<li><b>\(Self.letter($0.right))</b> \($0.answer.escapedForXML): \($0.reason.escapedForXML)</li>"
+          "<li><b>\(Self.letter($0.correctIndex))</b> \($0.answer.escapedForXML): \($0.reason.escapedForXML)</li>"
         } + ["</ol></section>"] : []
     return
       ([

@@ -11,19 +11,19 @@ extension QuizSheet {
       + items
   }
 
-  private static let head = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>"
-  private static let space = "http://www.imsglobal.org/xsd/imsqti_v2p1"
+  private static let xmlDeclaration = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>"
+  private static let namespace = "http://www.imsglobal.org/xsd/imsqti_v2p1"
 
   private func qti(_ item: QuizItem, _ number: Int) -> String {
-    let choices = item.question.choices.enumerated().map { place, choice in
-      "      <simpleChoice identifier=\"\(Self.letter(place))\">\(choice.escapedForXML)</simpleChoice>"
+    let choices = item.question.choices.enumerated().map { index, choice in
+      "      <simpleChoice identifier=\"\(Self.letter(index))\">\(choice.escapedForXML)</simpleChoice>"
     }
     var lines: [String] = [
-      Self.head,
-      "<assessmentItem xmlns=\"\(Self.space)\" identifier=\"item-\(number)\" "
+      Self.xmlDeclaration,
+      "<assessmentItem xmlns=\"\(Self.namespace)\" identifier=\"item-\(number)\" "
         + "title=\"\(name(number - 1, item).escapedForXML)\" adaptive=\"false\" timeDependent=\"false\">",
       "  <responseDeclaration identifier=\"RESPONSE\" cardinality=\"single\" baseType=\"identifier\">",
-      "    <correctResponse><value>\(Self.letter(item.right))</value></correctResponse>",
+      "    <correctResponse><value>\(Self.letter(item.correctIndex))</value></correctResponse>",
       "  </responseDeclaration>",
       "  <outcomeDeclaration identifier=\"SCORE\" cardinality=\"single\" baseType=\"float\"/>",
       "  <outcomeDeclaration identifier=\"FEEDBACK\" cardinality=\"multiple\" baseType=\"identifier\"/>",
@@ -34,7 +34,7 @@ extension QuizSheet {
     lines += choices
     lines += ["    </choiceInteraction>", "  </itemBody>"]
     lines += Self.responseProcessing(item)
-    for index in item.question.choices.indices where index != item.right {
+    for index in item.question.choices.indices where index != item.correctIndex {
       lines.append(Self.feedback("feedback-\(Self.letter(index))", item.remark(index)))
     }
     lines += [Self.feedback("general", item.reason), "</assessmentItem>", ""]
@@ -58,7 +58,7 @@ extension QuizSheet {
         "    <responseCondition><responseIf>",
         "      <match><variable identifier=\"RESPONSE\"/>"
           + "<baseValue baseType=\"identifier\">\(letter(index))</baseValue></match>",
-        "      " + (index == item.right ? score : show("feedback-\(letter(index))")),
+        "      " + (index == item.correctIndex ? score : show("feedback-\(letter(index))")),
         "    </responseIf></responseCondition>",
       ]
     }
@@ -76,8 +76,8 @@ extension QuizSheet {
     }
     return
       ([
-        Self.head,
-        "<assessmentTest xmlns=\"\(Self.space)\" identifier=\"pbftscope\" title=\"\(title.escapedForXML)\">",
+        Self.xmlDeclaration,
+        "<assessmentTest xmlns=\"\(Self.namespace)\" identifier=\"pbftscope\" title=\"\(title.escapedForXML)\">",
         "  <testPart identifier=\"all\" navigationMode=\"nonlinear\" submissionMode=\"individual\">",
         "    <assessmentSection identifier=\"section\" title=\"\(title.escapedForXML)\" visible=\"true\">",
       ] + items + ["    </assessmentSection>", "  </testPart>", "</assessmentTest>", ""])
@@ -90,7 +90,7 @@ extension QuizSheet {
         + "<file href=\"item-\($0 + 1).xml\"/></resource>"
     }
     var lines: [String] = [
-      Self.head,
+      Self.xmlDeclaration,
       "<manifest xmlns=\"http://www.imsglobal.org/xsd/imscp_v1p1\" identifier=\"pbftscope-manifest\">",
       // Without this, Canvas takes the package for QTI 1.2.
       "  <metadata><schema>QTIv2.1 Package</schema><schemaversion>1.0.0</schemaversion></metadata>",

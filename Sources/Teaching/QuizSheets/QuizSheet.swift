@@ -9,10 +9,10 @@ package struct QuizSheet: Sendable {
   package let title: String
   package let items: [QuizItem]
   /// Whether a printable sheet ends with an answer key; question banks always include the answers.
-  package let hasKey: Bool
+  package let hasAnswerKey: Bool
 
-  package init(title: String, items: [QuizItem], hasKey: Bool) {
-    (self.title, self.items, self.hasKey) = (title, items, hasKey)
+  package init(title: String, items: [QuizItem], hasAnswerKey: Bool) {
+    (self.title, self.items, self.hasAnswerKey) = (title, items, hasAnswerKey)
   }
 
   package enum Format: String, Hashable, Sendable, CaseIterable {
@@ -49,8 +49,8 @@ package struct QuizSheet: Sendable {
   }
 
   /// Returns the letter that labels a choice: `a` for index 0, `b` for 1, and so on.
-  static func letter(_ place: Int) -> String {
-    String(Character(Unicode.Scalar(UInt8(97 + min(place, 25)))))
+  static func letter(_ index: Int) -> String {
+    String(Character(Unicode.Scalar(UInt8(97 + min(index, 25)))))
   }
 }
 
@@ -58,5 +58,5 @@ extension QuizItem {
   /// Why the answer is right, in one line.
   var reason: String { solution.reasons.joined(separator: "; ") }
 
-  func remark(_ place: Int) -> String { solution.remarks[place] ?? reason }
+  func remark(_ choiceIndex: Int) -> String { solution.remarks[choiceIndex] ?? reason }
 }

@@ -7,13 +7,13 @@ extension EventLoop {
   /// Performs `:export`.
   mutating func export(to path: String, _ options: ExportOptions) {
     guard let format = options.format ?? ExportFormat(path: path) else {
-      return model.refuse("\(path): \(ExportFormat.extensionAdvice)")
+      return model.showFileError("\(path): \(ExportFormat.extensionAdvice)")
     }
-    let place: String = SessionFile.place(of: path)
+    let resolvedPath: String = SessionFile.absolutePath(of: path)
     let name: String = model.openFile.map(runName) ?? "A run of \(model.world.protocolName)"
     do {
-      try OutputFile.requireFreeOrExported(place)
-      let file: OutputFile = try OutputFile(place)
+      try OutputFile.requireFreeOrExported(resolvedPath)
+      let file: OutputFile = try OutputFile(resolvedPath)
       let exporter: RunExporter = RunExporter(
         model.history, lesson: model.lesson, name: name, options: options)
       let result: RunExporter.Output = try exporter.export(as: format)
@@ -22,7 +22,7 @@ extension EventLoop {
       model.showNotice(
         "exported: \(path), \(result.contents)" + (result.remark.map { "; \($0)" } ?? ""))
     } catch {
-      model.refuse((error as? FileError)?.line ?? "\(error)")
+      model.showFileError((error as? FileError)?.line ?? "\(error)")
     }
   }
 }

@@ -17,35 +17,35 @@ struct EventLoop {
   private var scenario: Scenario
   private var journal: Journal?
   /// The file that the program was started with; the demos are looked for beside it.
-  private let opened: String?
+  private let launchFile: String?
   /// The maximum number of steps in a history.
   let limit: Int
   /// The time at which the current long-running command started.
-  private var began = ContinuousClock.now
+  private var workStart = ContinuousClock.now
   /// The time at which the last command finished, if it ran long enough to show progress.
-  private var ended: ContinuousClock.Instant?
+  private var workEnd: ContinuousClock.Instant?
   /// The signal that asked the program to end while it was reading a file.
   private var quitReason: QuitReason?
-  private var ownFiles: OverwritableFiles
+  private var overwritableFiles: OverwritableFiles
   private let folder: StateFolder?
   private var solvedFile: SolvedFile?
   /// The last saved screenshot as SVG, and the names of its files.
-  var savedPicture: (svg: String, names: [String])?
+  var lastScreenshot: (svg: String, names: [String])?
 
   init(
-    _ model: Model, on page: Scenario, journal: Journal?, limit: Int, opened: String? = nil,
-    ownFiles: OverwritableFiles = OverwritableFiles()
+    _ model: Model, on scenario: Scenario, journal: Journal?, limit: Int, launchFile: String? = nil,
+    overwritableFiles: OverwritableFiles = OverwritableFiles()
   ) {
-    self.opened = opened
+    self.launchFile = launchFile
     self.model = model
-    self.scenario = page
+    self.scenario = scenario
     self.journal = journal
     self.limit = limit
-    self.ownFiles = ownFiles
+    self.overwritableFiles = overwritableFiles
     folder = journal == nil ? nil : StateFolder()
     solvedFile = folder.map { SolvedFile(in: $0) }
     if let solvedFile { self.model.library.solved = solvedFile.solved }
-    if let problem = solvedFile?.problem { self.model.refuse(problem) }
+    if let problem = solvedFile?.problem { self.model.showFileError(problem) }
   }
 
   /// Runs the screen until the user quits; a signal that asks the program to quit ends the process.
@@ -55,8 +55,8 @@ struct EventLoop {
       model.preferences.glyphs = preferences.glyphs(of: console)
       model.applyPreferences(preferences.displayPreferences)
       if let notice = preferences.notice {
-        let refused = model.notice.flatMap { $0.isRefusal ? $0.text + "; " : nil } ?? ""
-        model.refuse(refused + notice, isQuoting: true)
+        let earlierError = model.notice.flatMap { $0.isError ? $0.text + "; " : nil } ?? ""
+        model.showFileError(earlierError + notice, isQuoting: true)
       }
       model.pending.runsWorkInSlices = true
       let reason = runUntilQuit(&console)
@@ -73,8 +73,8 @@ struct EventLoop {
 
   /// Loads the list of demos; reading them takes longer than drawing the first frame.
   mutating func loadDemoList() {
-    model.library.demos = findDemos(beside: opened)
-    model.openFile = opened.map { demoPath(of: $0, among: model.library.demos) }
+    model.library.demos = findDemos(beside: launchFile)
+    model.openFile = launchFile.map { demoPath(of: $0, among: model.library.demos) }
   }
 
   /// Reads input, updates the model, writes the journal and draws until the user quits.
@@ -82,20 +82,22 @@ struct EventLoop {
   /// Returns the signal that should end the process, if one arrived.
   private mutating func runUntilQuit(_ console: inout Console) -> QuitReason? {
     _ = model.update(.resize(console.size))
-    let picture = draw(model, console.size)
+    let firstFrame = draw(model, console.size)
     // A local terminal has reported its background colour by this point, so the first frame gets
     // the right theme.
     if let background = console.takeBackground() { _ = model.update(background) }
-    console.present(picture, theme: model.preferences.theme)
+    console.present(firstFrame, theme: model.preferences.theme)
     loadDemoList()
     while true {
       let frameStart: ContinuousClock.Instant = ContinuousClock.now
       console.present(draw(model, console.size), theme: model.preferences.theme)
       // After a failed journal write, wake up every second to retry, even without input.
-      let pause = journal?.problem == nil ? nil : 1_000
+      let retryInterval = journal?.problem == nil ? nil : 1_000
       // Drawing is part of the interval, so that a slow build keeps the pace.
-      let drawing: Int = Int(frameStart.duration(to: .now) / .microseconds(1))
-      let wait = model.tickInterval.map { max($0.microseconds - drawing, 0) / 1_000 } ?? pause
+      let drawingMicroseconds: Int = Int(frameStart.duration(to: .now) / .microseconds(1))
+      let wait =
+        model.tickInterval.map { max($0.microseconds - drawingMicroseconds, 0) / 1_000 }
+        ?? retryInterval
       // Handle all pending input before drawing, so that a burst of key repeats costs only one
       // frame.
       for input in console.wait(milliseconds: wait) {
@@ -106,7 +108,7 @@ struct EventLoop {
           return reason
         }
         let wasWorking = model.isWorking
-        if !wasWorking { began = .now }
+        if !wasWorking { workStart = .now }
         if !perform(model.update(input), on: &console) { return quitReason }
         // Let a quick command finish before the next key is handled.
         if !wasWorking, !continueWork(for: progressDelay, on: &console) { return quitReason }
@@ -118,8 +120,8 @@ struct EventLoop {
 
   /// Whether a Ctrl-C was probably meant for a long command that finished less than a second ago.
   private mutating func isLateInterrupt() -> Bool {
-    guard let ended, ended.duration(to: .now) < .seconds(1) else { return false }
-    self.ended = nil
+    guard let workEnd, workEnd.duration(to: .now) < .seconds(1) else { return false }
+    self.workEnd = nil
     model.showNotice("the command had already finished; press Ctrl-C again to quit")
     return true
   }
@@ -127,19 +129,19 @@ struct EventLoop {
   /// Continues long work for some milliseconds; false if the user has quit.
   private mutating func continueWork(for milliseconds: Int, on console: inout Console) -> Bool {
     guard model.isWorking else { return true }
-    let began = began
+    let start = workStart
     func clock() -> PBFT.Duration {
-      Duration(microseconds: Int(began.duration(to: .now) / .microseconds(1)))
+      Duration(microseconds: Int(start.duration(to: .now) / .microseconds(1)))
     }
     let limit = Duration(microseconds: clock().microseconds + milliseconds * 1_000)
-    let response = model.proceed(until: limit, clock: clock)
-    ended = !model.isWorking && clock().microseconds > progressDelay * 1_000 ? .now : nil
-    return perform(response, on: &console)
+    let effect = model.proceed(until: limit, clock: clock)
+    workEnd = !model.isWorking && clock().microseconds > progressDelay * 1_000 ? .now : nil
+    return perform(effect, on: &console)
   }
 
   /// Performs the side effect of a model update; returns false if the program should quit.
-  private mutating func perform(_ response: UpdateEffect, on console: inout Console) -> Bool {
-    switch response {
+  private mutating func perform(_ effect: UpdateEffect, on console: inout Console) -> Bool {
+    switch effect {
     case .none: break
     case .redraw: console.redraw()
     case .save(let path): save(path)
@@ -150,9 +152,9 @@ struct EventLoop {
       }
     case .open(let path):
       loadWithProgress(path, on: &console) { eventLoop, read in eventLoop.open(path, by: read) }
-    case .begin(let configuration): begin(configuration)
-    case .picture: savePicture(of: console.size)
-    case .mouse(let isOurs): console.setMouse(isOurs)
+    case .startCluster(let configuration): startCluster(configuration)
+    case .screenshot: saveScreenshot(of: console.size)
+    case .mouse(let isEnabled): console.setMouse(isEnabled)
     case .quit:
       writeJournal()
       return false
@@ -169,8 +171,8 @@ struct EventLoop {
     open(&self) { reader throws(SessionProblem) in
       if try SessionLoadingScreen.read(&reader, for: progressDelay) { return true }
       switch try SessionLoadingScreen.read(&reader, of: path, on: &console, like: model) {
-      case .read: return true
-      case .stopped, .quit(.interrupt): return false
+      case .finished: return true
+      case .cancelled, .quit(.interrupt): return false
       case .quit(let signal):
         reason = signal
         return false
@@ -183,16 +185,16 @@ struct EventLoop {
   /// Writes new commands to the journal, and shows a notice when autosave fails or recovers.
   mutating func writeJournal() {
     switch journal?.record(model) {
-    case .stopped(let problem):
+    case .failed(let problem):
       model.library.isAutosaved = false
-      model.refuse("autosave is paused: \(problem)")
-    case .whole:
+      model.showFileError("autosave is paused: \(problem)")
+    case .recovered:
       model.library.isAutosaved = true
       model.showNotice("autosave works again, and no steps were lost")
     case nil: break
     }
-    if let folder, let problem = solvedFile?.keep(model.library.solved, in: folder) {
-      model.refuse(problem)
+    if let folder, let problem = solvedFile?.save(model.library.solved, in: folder) {
+      model.showFileError(problem)
     }
   }
 
@@ -205,24 +207,26 @@ struct EventLoop {
   }
 
   mutating func save(_ path: String) {
-    let place = SessionFile.place(of: path)
+    let resolvedPath = SessionFile.absolutePath(of: path)
     do throws(FileError) {
-      try SessionFile.save(model, on: scenario, to: place, mayReplace: ownFiles.contains(place))
-      ownFiles.note(place)
+      try SessionFile.save(
+        model, on: scenario, to: resolvedPath, mayReplace: overwritableFiles.contains(resolvedPath))
+      overwritableFiles.record(resolvedPath)
       let steps = model.history.stepCount
       model.showNotice(
         "saved: \(path), \(pluralised(steps, "step")); pbftscope \(shellWord(path)) opens it"
       )
     } catch {
-      model.refuse(error.line)
+      model.showFileError(error.line)
     }
   }
 
   mutating func load(
     _ path: String, toLine line: Int?, by read: SessionReadDriver = readAtOnce
   ) {
-    guard let (fate, report) = take(path, toLine: line, by: read) else { return }
-    model.showNotice("loaded: \(path), step \(model.history.step) of \(model.history.end)\(fate)")
+    guard let (autosaveNote, report) = replaceSession(path, toLine: line, by: read) else { return }
+    model.showNotice(
+      "loaded: \(path), step \(model.history.step) of \(model.history.end)\(autosaveNote)")
     model.show(report: report.lines)
   }
 
@@ -230,28 +234,28 @@ struct EventLoop {
   mutating func open(_ name: String, by read: SessionReadDriver = readAtOnce) {
     let path = resolveScenarioPath(name)
     guard
-      access(SessionFile.place(of: path), F_OK) == 0 || BuiltInScenario(named: path) != nil
+      access(SessionFile.absolutePath(of: path), F_OK) == 0 || BuiltInScenario(named: path) != nil
         || name.contains(where: "./~".contains)
     else {
-      return model.refuse(
+      return model.showFileError(
         "there is no demo or file \(name); try `open 2-primary-crash`, or `demos` for a list")
     }
-    guard let (fate, report) = take(path, toLine: nil, by: read) else { return }
-    let next = model.lesson == nil ? "" : "; \(model.hint(.nextStop))"
-    model.showNotice("opened: \(path)\(next)\(fate)")
+    guard let (autosaveNote, report) = replaceSession(path, toLine: nil, by: read) else { return }
+    let nextStopHint = model.lesson == nil ? "" : "; \(model.hint(.nextStop))"
+    model.showNotice("opened: \(path)\(nextStopHint)\(autosaveNote)")
     model.show(report: report.lines)
   }
 
   /// Replaces the current session with a new cluster of this configuration.
-  mutating func begin(_ configuration: Configuration) {
+  mutating func startCluster(_ configuration: Configuration) {
     do {
-      let opened = try SessionFile.waitingRequest(configuration, limit)
-      let fate = closeJournal()
+      let opened = try SessionFile.newCluster(configuration, limit)
+      let autosaveNote = closeJournal()
       show(opened, from: nil)
-      ownFiles = OverwritableFiles()
-      model.showNotice("new cluster: \(configuration.text)\(fate)")
+      overwritableFiles = OverwritableFiles()
+      model.showNotice("new cluster: \(configuration.text)\(autosaveNote)")
     } catch {
-      model.refuse("cannot start this cluster: \(error.description)")
+      model.showFileError("cannot start this cluster: \(error.description)")
     }
   }
 
@@ -261,7 +265,7 @@ struct EventLoop {
     _ = journal?.record(model, isLast: true)
     if let journal { model.library.isAutosaved = journal.problem == nil }
     if let problem = journal?.problem { return "; the latest steps were not autosaved: \(problem)" }
-    return journal?.isKept == true
+    return journal?.isFullySaved == true
       ? "; the previous session is saved (pbftscope resume --list)" : ""
   }
 
@@ -269,25 +273,25 @@ struct EventLoop {
   /// replay report.
   ///
   /// If the file cannot be loaded, it shows an error, keeps the current session and returns nil.
-  private mutating func take(
+  private mutating func replaceSession(
     _ path: String, toLine line: Int?, by read: SessionReadDriver
-  ) -> (fate: String, report: ReplayReport)? {
-    let place = SessionFile.place(of: path)
-    let source = access(place, F_OK) == 0 ? place : path
+  ) -> (autosaveNote: String, report: ReplayReport)? {
+    let resolvedPath = SessionFile.absolutePath(of: path)
+    let source = access(resolvedPath, F_OK) == 0 ? resolvedPath : path
     do throws(FileError) {
-      try SessionFile.checkHasEnd(place)
-      let file = OverwritableFiles([place])
+      try SessionFile.rejectSpecialFile(resolvedPath)
+      let file = OverwritableFiles([resolvedPath])
       let opened = try SessionFile.load(source, limit: limit, toLine: line, by: read) {
         FileCommand.load(path, toLine: $0).text
       }
-      let fate = closeJournal()
+      let autosaveNote = closeJournal()
       show(opened, from: path)
       // Saving may overwrite the file only if it is a session that was loaded in full, never a
       // plain scenario.
-      ownFiles = opened.isWhole && line == nil ? file : OverwritableFiles()
-      return (fate, opened.report)
+      overwritableFiles = opened.canResaveLosslessly && line == nil ? file : OverwritableFiles()
+      return (autosaveNote, opened.report)
     } catch {
-      model.refuse(error.line)
+      model.showFileError(error.line)
       return nil
     }
   }
@@ -296,7 +300,7 @@ struct EventLoop {
   private mutating func show(_ opened: SessionFile.Opened, from file: String?) {
     model.open(opened.history, opened.lesson)
     model.openFile = file.map { demoPath(of: $0, among: model.library.demos) }
-    scenario = opened.page
+    scenario = opened.scenario
     journal?.restart(with: model, from: opened)
   }
 }

@@ -12,7 +12,7 @@ struct ResolvedPreferences {
 
   /// The theme to use until the terminal has reported its background colour.
   var theme: Theme {
-    displayPreferences.theme ?? Themes.fitting(ProcessInfo.processInfo.environment["COLORFGBG"])
+    displayPreferences.theme ?? Themes.matching(ProcessInfo.processInfo.environment["COLORFGBG"])
   }
 
   func makeConsole() throws(ConsoleError) -> Console {

@@ -23,9 +23,9 @@ func readAtOnce(_ reader: inout SessionReader) throws(SessionProblem) -> Bool {
 
 /// Shows the progress of a long session while it is read, and lets the user cancel.
 enum SessionLoadingScreen {
-  enum End {
-    case read
-    case stopped
+  enum Outcome {
+    case finished
+    case cancelled
     case quit(QuitReason)
   }
 
@@ -42,25 +42,25 @@ enum SessionLoadingScreen {
   /// so far.
   static func read(
     _ reader: inout SessionReader, of path: String, on console: inout Console, like model: Model
-  ) throws(SessionProblem) -> End {
+  ) throws(SessionProblem) -> Outcome {
     var model = model
     while !(try read(&reader, for: frameTime)) {
-      let shown = shown(reader, of: path, like: model, on: console.size)
-      console.present(draw(shown, console.size), theme: shown.preferences.theme)
+      let preview = progressModel(reader, of: path, like: model, on: console.size)
+      console.present(draw(preview, console.size), theme: preview.preferences.theme)
       for input in console.wait(milliseconds: 0) {
         switch input {
         case .quit(let reason): return .quit(reason)
-        case .key(.escape), .key(.control("c")): return .stopped
+        case .key(.escape), .key(.control("c")): return .cancelled
         case .resize, .key(.control("l")): console.redraw()
         case .background: _ = model.update(input)
         case .key, .mouse, .paste, .tick: break
         }
       }
     }
-    return .read
+    return .finished
   }
 
-  private static func shown(
+  private static func progressModel(
     _ reader: SessionReader, of path: String, like model: Model, on size: Size
   ) -> Model {
     var model = model
@@ -82,11 +82,11 @@ extension ResolvedPreferences {
     else { return try readAtOnce(&reader) }
     var model = Model(history: reader.history, theme: theme, glyphs: glyphs(of: console))
     model.applyPreferences(displayPreferences)
-    let end = try SessionLoadingScreen.read(&reader, of: path, on: &console, like: model)
+    let outcome = try SessionLoadingScreen.read(&reader, of: path, on: &console, like: model)
     console.close()
-    switch end {
-    case .read: return true
-    case .stopped: return false
+    switch outcome {
+    case .finished: return true
+    case .cancelled: return false
     case .quit(let reason): reason.die()
     }
   }

@@ -28,14 +28,15 @@ extension Bench {
       configuration.settings.rulesOff.insert(rule)
       for seed: UInt64 in 1...5 {
         let (search, seconds): (AttackSearch, Double) = try Self.search(
-          for: SearchCommand.fork, configuration, SearchLimits(plans: 200_000, seed: seed))
+          for: SearchCommand.defaultGoal, configuration, SearchLimits(plans: 200_000, seed: seed))
         times.append(seconds)
         if let attack = search.attack { moves.append(attack.moveCount) }
       }
     }
     Self.print(
       name, medianOf: times, "s",
-      more: "\"searches\":\(times.count),\"found\":\(moves.count),\"mostMoves\":\(moves.max() ?? 0)"
+      extraFields:
+        "\"searches\":\(times.count),\"found\":\(moves.count),\"mostMoves\":\(moves.max() ?? 0)"
     )
   }
 
@@ -57,12 +58,13 @@ extension Bench {
     for _ in 0..<5 {
       for jobs in 1...2 { rates[jobs - 1].append(try rate(plans: 10_000, jobs: jobs)) }
     }
-    let (one, two): (Double, Double) = (Self.median(rates[0]), Self.median(rates[1]))
+    let (oneJobRate, twoJobRate): (Double, Double) = (Self.median(rates[0]), Self.median(rates[1]))
     let before: Int = MemoryUsage.resident ?? 0
     _ = try rate(plans: 100_000, jobs: 2)
     Self.print(
-      name, one, "plans/s",
-      more: "\"twoJobs\":\(Self.rounded(two)),\"ratio\":\(Self.rounded(two / one)),"
+      name, oneJobRate, "plans/s",
+      extraFields:
+        "\"twoJobs\":\(Self.rounded(twoJobRate)),\"ratio\":\(Self.rounded(twoJobRate / oneJobRate)),"
         + "\"memoryGrowth\":\((MemoryUsage.resident ?? 0) - before)")
   }
 
@@ -80,7 +82,7 @@ extension Bench {
         for: goal, scenario.configuration, SearchLimits(plans: 20_000))
       Self.print(
         "\(name)-\(rule.name)", Double(search.planCount), "plans",
-        more: "\"goal\":\"\(goal.text)\",\"found\":\(search.attack != nil),"
+        extraFields: "\"goal\":\"\(goal.text)\",\"found\":\(search.attack != nil),"
           + "\"moves\":\(search.attack?.moveCount ?? 0),\"seconds\":\(Self.rounded(seconds))")
     }
   }
@@ -102,7 +104,7 @@ extension Scenario {
     func violation(in condition: Condition) -> Condition? {
       switch condition {
       case .violated: condition
-      case .and(let one, let other): violation(in: one) ?? violation(in: other)
+      case .and(let left, let right): violation(in: left) ?? violation(in: right)
       default: nil
       }
     }

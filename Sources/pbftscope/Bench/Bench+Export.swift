@@ -17,7 +17,7 @@ extension Bench {
         .filter { $0.steps <= 1_000 }
       Self.print(
         "\(name)-lessons", medianOf: costs.map(\.milliseconds), "ms",
-        more: "\"lessons\":\(costs.count),\"mostBytes\":\(costs.map(\.bytes).max() ?? 0)")
+        extraFields: "\"lessons\":\(costs.count),\"mostBytes\":\(costs.map(\.bytes).max() ?? 0)")
     }
     let runs: [(name: String, settings: String, steps: Int)] = [
       ("1000", "n=4", 1_000), ("10000", "n=4", 10_000), ("vr", "protocol=vr", 1_000),
@@ -31,7 +31,7 @@ extension Bench {
       )
       Self.print(
         "\(name)-\(run.name)", cost.milliseconds, "ms",
-        more: "\"steps\":\(cost.steps),\"bytes\":\(cost.bytes)")
+        extraFields: "\"steps\":\(cost.steps),\"bytes\":\(cost.bytes)")
     }
   }
 

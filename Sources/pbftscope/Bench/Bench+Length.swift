@@ -43,18 +43,18 @@ extension Bench {
   private func measureLength(
     _ name: String, _ steps: Int, with settings: Settings, keepingPast: Bool
   ) throws {
-    let page = Scenario(
+    let scenario = Scenario(
       configuration: Configuration(settings: settings, scheme: .ideal),
       statements: [.command(.load(every: .milliseconds(300))), .time(.forward(steps - 1))])
     let before = MemoryUsage.resident ?? 0
     let start = ContinuousClock.now
-    var player = ScenarioPlayer(page, keepingPast: keepingPast)
+    var player = ScenarioPlayer(scenario, keepingPast: keepingPast)
     try player.play()
     let seconds = Self.seconds(since: start)
     precondition(player.history.step == steps, "the page leads elsewhere")
     let bytes = (MemoryUsage.resident ?? 0) - before
     Self.print(
       name, Double(bytes) / Double(steps), "bytes/step",
-      more: "\"bytes\":\(bytes),\"seconds\":\(Self.rounded(seconds))")
+      extraFields: "\"bytes\":\(bytes),\"seconds\":\(Self.rounded(seconds))")
   }
 }

@@ -20,9 +20,10 @@ extension Bench {
       signatures.append(rate(usingMACs: false))
       macs.append(rate(usingMACs: true))
     }
-    let (slow, fast): (Double, Double) = (Self.median(signatures), Self.median(macs))
+    let (signatureRate, macRate): (Double, Double) = (Self.median(signatures), Self.median(macs))
     Self.print(
-      name, fast / slow, "times",
-      more: "\"signatures\":\(Self.rounded(slow)),\"macs\":\(Self.rounded(fast))")
+      name, macRate / signatureRate, "times",
+      extraFields: "\"signatures\":\(Self.rounded(signatureRate)),\"macs\":\(Self.rounded(macRate))"
+    )
   }
 }

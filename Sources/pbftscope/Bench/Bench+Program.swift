@@ -11,12 +11,12 @@ extension Bench {
         let scratch = try ScratchFolder()
         guard
           let terminal = PseudoTerminal([], columns: 200, rows: 60, state: scratch.path),
-          terminal.read(for: .seconds(10), until: Self.lastWord)
+          terminal.read(for: .seconds(10), until: Self.endOfFrameText)
         else { return notMeasured(name, "no frame came") }
         times.append(Self.seconds(since: terminal.start) * 1_000)
         terminal.end()
       }
-      Self.print(name, medianOf: times, "ms", more: "\"starts\":\(times.count)")
+      Self.print(name, medianOf: times, "ms", extraFields: "\"starts\":\(times.count)")
     #else
       notMeasured(name, "only on Linux")
     #endif
@@ -31,18 +31,21 @@ extension Bench {
     #if os(Linux)
       let scratch = try ScratchFolder()
       guard let terminal = PseudoTerminal([], columns: 200, rows: 60, state: scratch.path),
-        terminal.read(for: .seconds(10), until: Self.lastWord)
+        terminal.read(for: .seconds(10), until: Self.endOfFrameText)
       else { return notMeasured(name, "no frame came") }
       // Wait for start-up work to finish.
       terminal.read(for: .seconds(1))
-      guard let idle = spent(terminal) else { return notMeasured(name, "no times in /proc") }
-      Self.print(name, idle * 1_000, "ms", more: "\"seconds\":5")
+      guard let idle = cpuSeconds(terminal) else { return notMeasured(name, "no times in /proc") }
+      Self.print(name, idle * 1_000, "ms", extraFields: "\"seconds\":5")
       terminal.type("a.")
       for (key, tab) in [("", ""), ("N", "-network"), ("D", "-diagram")] {
         terminal.type(key)
         terminal.read(for: .seconds(1))
-        guard let running = spent(terminal) else { return notMeasured(name, "no times in /proc") }
-        Self.print("\(name)-running\(tab)", running / 5 * 100, "% of a core", more: "\"seconds\":5")
+        guard let running = cpuSeconds(terminal) else {
+          return notMeasured(name, "no times in /proc")
+        }
+        Self.print(
+          "\(name)-running\(tab)", running / 5 * 100, "% of a core", extraFields: "\"seconds\":5")
       }
     #else
       notMeasured(name, "only on Linux")
@@ -51,10 +54,10 @@ extension Bench {
 
   #if os(Linux)
     /// The word at the end of the screen's last row, which shows that a frame is complete.
-    private static let lastWord = "quit"
+    private static let endOfFrameText = "quit"
 
     /// Waits five seconds, and returns the CPU time that the program used meanwhile, in seconds.
-    private func spent(_ terminal: PseudoTerminal) -> Double? {
+    private func cpuSeconds(_ terminal: PseudoTerminal) -> Double? {
       guard let before = terminal.processorTime else { return nil }
       terminal.read(for: .seconds(5))
       guard let after = terminal.processorTime else { return nil }

@@ -30,6 +30,6 @@ extension Bench {
       }
       times.append(Self.seconds(since: start) * 1_000)
     }
-    Self.print(name, medianOf: times, "ms", more: "\"reasons\":\(reasons)")
+    Self.print(name, medianOf: times, "ms", extraFields: "\"reasons\":\(reasons)")
   }
 }

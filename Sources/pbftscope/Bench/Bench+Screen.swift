@@ -9,38 +9,38 @@ extension Bench {
   /// and late in a run.
   func measureFrames(_ name: String) throws {
     for (name, start) in [(name, 0), ("\(name)-late", steps)] {
-      let pages = Tab.allCases.filter { isWanted("\(name)-\($0.word)") }
-      guard !pages.isEmpty else { continue }
+      let tabs = Tab.allCases.filter { isWanted("\(name)-\($0.word)") }
+      guard !tabs.isEmpty else { continue }
       var history = start == 0 ? History(Configuration()) : try Self.history(.ideal, start).history
       try history.perform(.load(every: .milliseconds(200)))
       try history.perform(.run(.seconds(2)))
       try history.perform(.crash(ReplicaID(0)))
-      for page in pages { measureFrame("\(name)-\(page.word)", Model(history: history), page) }
+      for tab in tabs { measureFrame("\(name)-\(tab.word)", Model(history: history), tab) }
     }
   }
 
   /// Measures the drawing of one tab and the key handling before it, which may compute what the tab
   /// shows.
-  private func measureFrame(_ name: String, _ model: Model, _ page: Tab) {
+  private func measureFrame(_ name: String, _ model: Model, _ tab: Tab) {
     var model = model
     let size = Size(columns: 200, rows: 60)
-    model.show(page, at: size)
-    model.lookUpAll()
-    var (drawing, updating): ([Double], [Double]) = ([], [])
+    model.show(tab, at: size)
+    model.finishHistoryScans()
+    var (drawTimes, updateTimes): ([Double], [Double]) = ([], [])
     var cells = 0
     // On these tabs, `l` would search the list.
-    let step: Key = page == .rules || page == .start ? .right : .character("l")
+    let step: Key = tab == .rules || tab == .start ? .right : .character("l")
     for _ in 0..<frames {
       let before = ContinuousClock.now
       _ = model.update(.key(step))
       let start = ContinuousClock.now
       cells += draw(model, size).cells.count
-      drawing.append(Self.seconds(since: start) * 1_000)
-      updating.append((Self.seconds(since: before) - Self.seconds(since: start)) * 1_000)
+      drawTimes.append(Self.seconds(since: start) * 1_000)
+      updateTimes.append((Self.seconds(since: before) - Self.seconds(since: start)) * 1_000)
     }
     Self.print(
-      name, medianOf: drawing, "ms",
-      more: "\"update\":\(Self.rounded(Self.median(updating))),"
-        + "\"frames\":\(drawing.count),\"cells\":\(cells)")
+      name, medianOf: drawTimes, "ms",
+      extraFields: "\"update\":\(Self.rounded(Self.median(updateTimes))),"
+        + "\"frames\":\(drawTimes.count),\"cells\":\(cells)")
   }
 }

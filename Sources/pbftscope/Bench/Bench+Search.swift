@@ -9,37 +9,38 @@ extension Bench {
   ///
   /// It also measures the extra cost of computing the search key after each delivery.
   func measureBranching(_ name: String) throws {
-    let (copying, asking) = ("\(name)-deliver", "\(name)-situation")
-    guard isWanted(copying) || isWanted(asking) else { return }
-    var world = try Self.worldInAgreement()
+    let (deliveryName, searchKeyName) = ("\(name)-deliver", "\(name)-situation")
+    guard isWanted(deliveryName) || isWanted(searchKeyName) else { return }
+    var world = try Self.typicalSearchStart()
     let ids = world.inFlight.map(\.id)
-    func run(asking: Bool) throws -> Double {
-      if asking { _ = world.searchKey() }
-      var situations: Set<SearchKey> = []
+    func run(computingKeys: Bool) throws -> Double {
+      if computingKeys { _ = world.searchKey() }
+      var searchKeys: Set<SearchKey> = []
       let start = ContinuousClock.now
       for _ in 0..<1_000 {
         for id in ids {
           var copy = world
           _ = try copy.perform(.deliver(.number(id)))
-          if asking { situations.insert(copy.searchKey()) }
+          if computingKeys { searchKeys.insert(copy.searchKey()) }
         }
       }
-      precondition(!asking || situations.count == ids.count, "two messages lead to one situation")
+      precondition(
+        !computingKeys || searchKeys.count == ids.count, "two messages lead to one situation")
       return Self.seconds(since: start) / Double(1_000 * ids.count) * 1e6
     }
-    var (without, with) = (Double.infinity, Double.infinity)
+    var (timeWithoutKeys, timeWithKeys) = (Double.infinity, Double.infinity)
     // Alternate the two variants, so that background load affects both equally.
     for _ in 0..<20 {
-      without = min(without, try run(asking: false))
-      with = min(with, try run(asking: true))
+      timeWithoutKeys = min(timeWithoutKeys, try run(computingKeys: false))
+      timeWithKeys = min(timeWithKeys, try run(computingKeys: true))
     }
-    if isWanted(copying) { Self.print(copying, without, "us") }
-    if isWanted(asking) { Self.print(asking, with - without, "us") }
+    if isWanted(deliveryName) { Self.print(deliveryName, timeWithoutKeys, "us") }
+    if isWanted(searchKeyName) { Self.print(searchKeyName, timeWithKeys - timeWithoutKeys, "us") }
   }
 
   /// Returns a typical starting state for a search: default settings, some executed requests and
   /// twelve messages in flight.
-  private static func worldInAgreement() throws -> World {
+  private static func typicalSearchStart() throws -> World {
     var world = World(Configuration(scheme: .ideal), observing: [])
     _ = try world.perform(.load(every: .milliseconds(300)))
     while world.lastExecuted(of: ReplicaID(0)).number < 27 || world.inFlight.count != 12 {
@@ -56,11 +57,11 @@ extension Bench {
       if isWanted("\(name)-\(jobs)") {
         var campaign = Campaign()
         let start = ContinuousClock.now
-        campaign.search(from: 1, jobs: jobs) { $0.tally.worlds >= 1_000 }
+        campaign.search(from: 1, jobs: jobs) { $0.statistics.runCount >= 1_000 }
         let seconds = Self.seconds(since: start)
         Self.print(
-          "\(name)-\(jobs)", Double(campaign.tally.worlds) / seconds, "worlds/s",
-          more: "\"jobs\":\(jobs),\"worlds\":\(campaign.tally.worlds)")
+          "\(name)-\(jobs)", Double(campaign.statistics.runCount) / seconds, "worlds/s",
+          extraFields: "\"jobs\":\(jobs),\"worlds\":\(campaign.statistics.runCount)")
       }
       jobs *= 2
     }

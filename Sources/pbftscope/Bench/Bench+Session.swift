@@ -30,11 +30,11 @@ extension Bench {
     for _ in 0..<1_000 {
       _ = model.update(input)
       let start = ContinuousClock.now
-      if case .stopped(let problem) = journal.record(model) { throw fail(problem) }
+      if case .failed(let problem) = journal.record(model) { throw fail(problem) }
       times.append(Self.seconds(since: start) * 1_000_000)
     }
     let length = folder.entries.first.flatMap { try? readText($0.path).utf8.count } ?? 0
-    Self.print(name, medianOf: times, "us/command", more: "\"bytes\":\(length)")
+    Self.print(name, medianOf: times, "us/command", extraFields: "\"bytes\":\(length)")
   }
 
   /// Measures the milliseconds to save a session and to load it.
@@ -47,11 +47,11 @@ extension Bench {
     do throws(FileError) {
       var start = ContinuousClock.now
       try SessionFile.save(
-        model, on: SessionFile.Opened(history).page, to: path, mayReplace: false)
+        model, on: SessionFile.Opened(history).scenario, to: path, mayReplace: false)
       let saving = Self.seconds(since: start) * 1_000
       let bytes = try readText(path).utf8.count
       Self.print(
-        "\(name)-save", saving, "ms", more: "\"steps\":\(history.step),\"bytes\":\(bytes)")
+        "\(name)-save", saving, "ms", extraFields: "\"steps\":\(history.step),\"bytes\":\(bytes)")
       start = ContinuousClock.now
       let opened = try SessionFile.load(path, limit: history.limit, toLine: nil) { "line \($0)" }
       precondition(opened.history.step == history.step, "a session leads elsewhere")

@@ -33,6 +33,6 @@ extension Bench {
     }
     Self.print(
       name, medianOf: times, "us",
-      more: "\"equal\":\(Self.rounded(Self.median(comparisons))),\"hashes\":\(hashes.count)")
+      extraFields: "\"equal\":\(Self.rounded(Self.median(comparisons))),\"hashes\":\(hashes.count)")
   }
 }

@@ -8,19 +8,22 @@ extension Bench {
   ///
   /// The queries are `back until` with no match and with a match 1,000 steps ago, a search for the
   /// previous violation, the look-up of one message, and the timeline marks of every step.
-  func measureLookingBack(_ name: String) throws {
+  func measureHistoryQueries(_ name: String) throws {
     guard isWanted(name) else { return }
     var history = try Self.history(.ideal, steps).history
-    func measure(_ what: String, _ work: () -> Void) {
+    func measure(_ query: String, _ work: () -> Void) {
       let start = ContinuousClock.now
       work()
       Self.print(
-        "\(name)-\(what)", Self.seconds(since: start) * 1_000, "ms", more: "\"steps\":\(steps)")
+        "\(name)-\(query)", Self.seconds(since: start) * 1_000, "ms",
+        extraFields: "\"steps\":\(steps)")
     }
     let end = history.end
     measure("nothing") { _ = history.latestMoment(becoming: [.violated(nil)], before: end) }
-    let near = Condition.time(history.world(at: max(0, end - 1_000)).now)
-    measure("near") { precondition(history.latestMoment(becoming: [near], before: end) != nil) }
+    let recentCondition = Condition.time(history.world(at: max(0, end - 1_000)).now)
+    measure("near") {
+      precondition(history.latestMoment(becoming: [recentCondition], before: end) != nil)
+    }
     measure("landmark") {
       let isFound = (try? history.perform(TimeCommand.previous(.violation))) != nil
       precondition(!isFound)
@@ -33,7 +36,7 @@ extension Bench {
       precondition(history.sentMessage(of: id) != nil)
       slowest = max(slowest, Self.seconds(since: start) * 1_000)
     }
-    Self.print("\(name)-message", slowest, "ms", more: "\"steps\":\(steps)")
+    Self.print("\(name)-message", slowest, "ms", extraFields: "\"steps\":\(steps)")
     measure("marks") {
       var marks: StepMarks = []
       for step in 1...end { marks.formUnion(history.marks(of: step)) }

@@ -25,21 +25,24 @@ struct Bench: ParsableCommand {
 
   func run() throws {
     // This memory measurement runs first, before there is freed memory that it could reuse.
-    try measureMoments("history", .ideal)
-    let few = max(100, requests / 100)
+    try measureHistoryMemoryAndSeek("history", .ideal)
+    let cryptoRequestCount = max(100, requests / 100)
     measureEngine("engine-ideal", .ideal, observing: [], requests)
     measureEngine("engine-ideal-invariants", .ideal, observing: .invariants, requests)
-    for known in ReplicationProtocol.allCases where known.toleratesOnlyCrashes {
-      measureEngine("engine-\(known.rawValue)", .ideal, observing: [], requests / 10, of: known)
+    for replicationProtocol in ReplicationProtocol.allCases
+    where replicationProtocol.toleratesOnlyCrashes {
+      measureEngine(
+        "engine-\(replicationProtocol.rawValue)", .ideal, observing: [], requests / 10,
+        of: replicationProtocol)
     }
     measureInvariantChecker("judge", requests)
-    measureEngine("engine-ed25519", .ed25519, observing: [], few)
-    measureMACs("macs", few)
+    measureEngine("engine-ed25519", .ed25519, observing: [], cryptoRequestCount)
+    measureMACs("macs", cryptoRequestCount)
     measureGrowth("memory-flat")
     try measureLengths("length")
     try measureHistory("engine-history-ideal", .ideal, steps)
     try measureHistory("engine-history-ed25519", .ed25519, max(1_000, steps / 10))
-    try measureLookingBack("look-back")
+    try measureHistoryQueries("look-back")
     try measureFrames("frame-200x60")
     try measureStartUp("start-up")
     try measureIdle("idle-cpu")
@@ -65,14 +68,14 @@ struct Bench: ParsableCommand {
     of protocol: ReplicationProtocol = .pbft
   ) {
     guard isWanted(name) else { return }
-    let configuration = Self.configuration(scheme, clients: 10).playing(`protocol`)
+    let configuration = Self.configuration(scheme, clients: 10).adapted(to: `protocol`)
     var world = World(configuration, observing: observing)
     let start = ContinuousClock.now
     let deliveries = world.runLoad(requests: requests)
     let seconds = Self.seconds(since: start)
     Self.print(
       name, Double(deliveries) / seconds, "deliveries/s",
-      more:
+      extraFields:
         "\"deliveries\":\(deliveries),\"seconds\":\(Self.rounded(seconds)),\"executed\":\(world.lastExecuted(of: ReplicaID(0)).number)"
     )
   }
@@ -87,15 +90,16 @@ struct Bench: ParsableCommand {
       let deliveries = world.runLoad(requests: max(1, requests / 5))
       return Self.seconds(since: start) / Double(deliveries) * 1e9
     }
-    var (without, with) = (Double.infinity, Double.infinity)
+    var (uncheckedTime, checkedTime) = (Double.infinity, Double.infinity)
     // Alternate the two variants, so that background load affects both equally.
     for _ in 0..<5 {
-      without = min(without, run([]))
-      with = min(with, run(.invariants))
+      uncheckedTime = min(uncheckedTime, run([]))
+      checkedTime = min(checkedTime, run(.invariants))
     }
     Self.print(
-      name, with - without, "ns/delivery",
-      more: "\"without\":\(Self.rounded(without)),\"with\":\(Self.rounded(with))")
+      name, checkedTime - uncheckedTime, "ns/delivery",
+      extraFields:
+        "\"without\":\(Self.rounded(uncheckedTime)),\"with\":\(Self.rounded(checkedTime))")
   }
 
   /// Measures how resident memory and running time grow when a run without history is made ten
@@ -108,11 +112,11 @@ struct Bench: ParsableCommand {
       _ = world.runLoad(requests: requests)
       return (MemoryUsage.resident ?? 0, Self.seconds(since: start))
     }
-    let (short, shortSeconds) = run(requests / 10)
-    let (long, longSeconds) = run(requests)
+    let (shortRunBytes, shortSeconds) = run(requests / 10)
+    let (longRunBytes, longSeconds) = run(requests)
     Self.print(
-      name, Double(long - short), "bytes",
-      more: "\"resident\":\(long),\"requests\":\(requests),"
+      name, Double(longRunBytes - shortRunBytes), "bytes",
+      extraFields: "\"resident\":\(longRunBytes),\"requests\":\(requests),"
         + "\"timeRatio\":\(Self.rounded(longSeconds / shortSeconds))")
   }
 
@@ -135,27 +139,27 @@ struct Bench: ParsableCommand {
     let seconds = Self.seconds(since: start)
     Self.print(
       name, Double(deliveries) / seconds, "deliveries/s",
-      more: "\"steps\":\(steps),\"seconds\":\(Self.rounded(seconds))")
+      extraFields: "\"steps\":\(steps),\"seconds\":\(Self.rounded(seconds))")
   }
 
   /// Measures the memory per step of history, and the time to seek to a random step.
-  private func measureMoments(_ name: String, _ scheme: Scheme) throws {
+  private func measureHistoryMemoryAndSeek(_ name: String, _ scheme: Scheme) throws {
     guard isWanted(name) else { return }
     let before = MemoryUsage.resident
     var (history, _) = try Self.history(scheme, steps)
     if let before, let after = MemoryUsage.resident {
       Self.print("history-memory", Double(after - before) / Double(history.step), "bytes/step")
     }
-    var chance = SplitMix64(1)
+    var generator = SplitMix64(1)
     var times: [Double] = []
     for _ in 0..<500 {
-      let target = Int.random(in: 0...history.end, using: &chance)
+      let target = Int.random(in: 0...history.end, using: &generator)
       let start = ContinuousClock.now
       history.seek(target)
       times.append(Self.seconds(since: start) * 1_000)
       precondition(history.step == target, "seek leads elsewhere")
     }
-    Self.print("history-seek", medianOf: times, "ms", more: "\"seeks\":\(times.count)")
+    Self.print("history-seek", medianOf: times, "ms", extraFields: "\"seeks\":\(times.count)")
   }
 
   /// A history of `steps` steps with the default settings, under a steady load.
@@ -181,14 +185,16 @@ struct Bench: ParsableCommand {
 
   static func rounded(_ number: Double) -> Double { (number * 1_000).rounded() / 1_000 }
 
-  static func print(_ name: String, _ figure: Double, _ unit: String, more: String = "") {
-    let rest = more.isEmpty ? "" : ",\(more)"
+  static func print(_ name: String, _ figure: Double, _ unit: String, extraFields: String = "") {
+    let rest = extraFields.isEmpty ? "" : ",\(extraFields)"
     Swift.print("{\"figure\":\"\(name)\",\"value\":\(rounded(figure)),\"unit\":\"\(unit)\"\(rest)}")
   }
 
   /// Prints the median of some measurements as the figure, followed by the worst of them.
-  static func print(_ name: String, medianOf times: [Double], _ unit: String, more: String) {
-    print(name, median(times), unit, more: "\"worst\":\(rounded(times.max() ?? 0)),\(more)")
+  static func print(_ name: String, medianOf times: [Double], _ unit: String, extraFields: String) {
+    print(
+      name, median(times), unit,
+      extraFields: "\"worst\":\(rounded(times.max() ?? 0)),\(extraFields)")
   }
 
   static func median(_ values: [Double]) -> Double { values.sorted()[values.count / 2] }

@@ -11,9 +11,9 @@ struct BuiltInScenario {
 
   /// All built-in scenarios, grouped by kind, with the lessons first.
   static let all: [BuiltInScenario] = {
-    let pages = Embedded.files.map { BuiltInScenario(file: $0.path, text: $0.text) }
-      .sorted { comesBefore($0.file, $1.file) }
-    return DemoFile.Kind.allCases.flatMap { kind in pages.filter { $0.kind == kind } }
+    let scenarios = Embedded.files.map { BuiltInScenario(file: $0.path, text: $0.text) }
+      .sorted { sortsBefore($0.file, $1.file) }
+    return DemoFile.Kind.allCases.flatMap { kind in scenarios.filter { $0.kind == kind } }
   }()
 
   /// The lessons, in course order.
@@ -21,9 +21,9 @@ struct BuiltInScenario {
   static var exercises: [BuiltInScenario] { all.filter { $0.kind == .exercise } }
 
   /// The name that opens the scenario, such as `2-primary-crash` or `rules/committed`.
-  var word: String { String(file.dropLast(ending.count)) }
+  var qualifiedName: String { String(file.dropLast(scenarioExtension.count)) }
   /// The file name without its folder and extension.
-  var name: String { word.split(separator: "/").last.map(String.init) ?? word }
+  var name: String { qualifiedName.split(separator: "/").last.map(String.init) ?? qualifiedName }
   /// The scenario's path in the repository, which also works as a name to open it by.
   var path: String { "demos/\(file)" }
   /// The kind of scenario, determined by its folder.
@@ -35,11 +35,15 @@ struct BuiltInScenario {
   /// Looks up a built-in scenario by a name such as `committed`, `rules/committed` or
   /// `demos/rules/committed.pbft`.
   init?(named name: String) {
-    let word = name.trimming("demos/", ending)
-    guard let page = Self.all.first(where: { $0.word == word || $0.name == word }) else {
+    let trimmedName = name.trimming("demos/", scenarioExtension)
+    guard
+      let scenario = Self.all.first(where: {
+        $0.qualifiedName == trimmedName || $0.name == trimmedName
+      })
+    else {
       return nil
     }
-    self = page
+    self = scenario
   }
 
   /// Looks up a lesson by a number such as `6`, or an exercise by a name such as `exercises/2`.
@@ -48,11 +52,11 @@ struct BuiltInScenario {
     let isExercise: Bool = name.hasPrefix(folder)
     let digits: Substring = name.dropFirst(isExercise ? folder.count : 0)
     guard digits.allSatisfy(\.isNumber), let number = Int(digits),
-      let page = (isExercise ? Self.exercises : Self.lessons).first(where: {
+      let scenario = (isExercise ? Self.exercises : Self.lessons).first(where: {
         Int($0.name.prefix(while: \.isNumber)) == number
       })
     else { return nil }
-    self = page
+    self = scenario
   }
 
   private init(file: String, text: String) {
@@ -61,13 +65,13 @@ struct BuiltInScenario {
   }
 }
 
-private let ending = ".pbft"
+private let scenarioExtension = ".pbft"
 
 /// Orders file names by their leading number and then alphabetically, so that `2-x` sorts before
 /// `10-y`.
-func comesBefore(_ one: String, _ other: String) -> Bool {
-  let numbers = [one, other].map { Int($0.prefix { $0.isNumber }) ?? 0 }
-  return numbers[0] == numbers[1] ? one < other : numbers[0] < numbers[1]
+func sortsBefore(_ lhs: String, _ rhs: String) -> Bool {
+  let numbers = [lhs, rhs].map { Int($0.prefix { $0.isNumber }) ?? 0 }
+  return numbers[0] == numbers[1] ? lhs < rhs : numbers[0] < numbers[1]
 }
 
 extension String {
@@ -83,7 +87,7 @@ extension String {
 /// A file takes precedence over a built-in scenario, and a file in the current folder or in `demos`
 /// can be abbreviated in the same way.
 func resolveScenarioPath(_ name: String) -> String {
-  let files = [name, name + ending, "demos/\(name)\(ending)"]
+  let files = [name, name + scenarioExtension, "demos/\(name)\(scenarioExtension)"]
   if let file = files.first(where: { access($0, F_OK) == 0 }) { return file }
   return (BuiltInScenario(named: name) ?? BuiltInScenario(numbered: name))?.path ?? name
 }

@@ -16,14 +16,14 @@ struct CourseFolder {
           name: $0.name, scenario: try Scenario(parsing: $0.text), group: DemoFile($0).group)
       })
     let names: [String] = site.entries.map(\.file) + [CourseSite.indexFile]
-    for name in names { try OutputFile.requireFreeOrExported(inside(path, name)) }
-    let pages: [String] = try site.entries.enumerated().map { place, entry in
+    for name in names { try OutputFile.requireFreeOrExported(joinPath(path, name)) }
+    let pages: [String] = try site.entries.enumerated().map { index, entry in
       try site.page(
-        at: place, RunExporter(playing: entry.scenario, name: entry.name, options: options))
+        at: index, RunExporter(playing: entry.scenario, name: entry.name, options: options))
     }
     try makeFolder(path)
     for (name, text) in zip(names, pages + [site.index]) {
-      let file: OutputFile = try OutputFile(inside(path, name))
+      let file: OutputFile = try OutputFile(joinPath(path, name))
       file.write(text)
       try file.finish()
     }

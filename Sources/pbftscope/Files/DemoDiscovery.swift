@@ -9,44 +9,47 @@ internal import Screens
 /// The demos come from a `demos` folder beside the opened file or in the current folder. If there
 /// is none, the built-in demos are used.
 func findDemos(beside file: String?) -> [DemoFile] {
-  let beside = file.map(folder(of:))
+  let fileFolder = file.map(folder(of:))
   var folders = ["demos"]
-  if let beside {
-    folders.insert(inside(beside, "demos"), at: 0)
+  if let fileFolder {
+    folders.insert(joinPath(fileFolder, "demos"), at: 0)
     // The opened file may itself be in the demos folder or in one of its subfolders.
-    folders.insert(beside, at: 0)
-    if isPart(beside) { folders.insert(folder(of: beside), at: 0) }
+    folders.insert(fileFolder, at: 0)
+    if isDemoSubfolder(fileFolder) { folders.insert(folder(of: fileFolder), at: 0) }
   }
-  let demos = folders.first { !pages(in: inside($0, "rules")).isEmpty }
+  let demos = folders.first { !scenarioFileNames(in: joinPath($0, "rules")).isEmpty }
   var found: [DemoFile] = []
-  if let beside, !isPart(beside), place(beside) != demos.map(place) {
-    found += read(beside, .lesson)
+  if let fileFolder, !isDemoSubfolder(fileFolder),
+    resolvedFolder(fileFolder) != demos.map(resolvedFolder)
+  {
+    found += read(fileFolder, .lesson)
   }
   guard let demos else { return found + BuiltInScenario.all.map(DemoFile.init) }
   return found
     + DemoFile.Kind.allCases.flatMap {
-      read($0.folder.isEmpty ? demos : inside(demos, $0.folder), $0)
+      read($0.folder.isEmpty ? demos : joinPath(demos, $0.folder), $0)
     }
 }
 
 /// Whether the folder is named like a subfolder of `demos`, such as `rules`.
-private func isPart(_ folder: String) -> Bool {
-  DemoFile.Kind.allCases.contains { !$0.folder.isEmpty && $0.folder == lastName(of: folder) }
+private func isDemoSubfolder(_ folder: String) -> Bool {
+  DemoFile.Kind.allCases.contains { !$0.folder.isEmpty && $0.folder == lastComponent(of: folder) }
 }
 
 extension DemoFile {
-  init(_ page: BuiltInScenario) {
-    self.init(name: page.name, path: page.path, kind: page.kind, text: page.text)
+  init(_ scenario: BuiltInScenario) {
+    self.init(name: scenario.name, path: scenario.path, kind: scenario.kind, text: scenario.text)
   }
 
   /// Creates an entry from the metadata in a scenario's text; `text` is nil if the file was not
   /// read.
   fileprivate init(name: String, path: String, kind: Kind, text: String?) {
     let scenario = text.flatMap { try? Scenario(parsing: $0) }
-    let isPage = scenario.map { $0.session == nil } ?? false
+    let isPlainScenario = scenario.map { $0.session == nil } ?? false
     self.init(
       name: name, path: path, title: scenario?.title ?? "",
-      stops: isPage ? scenario?.stopCount : nil, kind: kind, topics: scenario?.about.topics ?? [],
+      stops: isPlainScenario ? scenario?.stopCount : nil, kind: kind,
+      topics: scenario?.metadata.topics ?? [],
       exercise: scenario.flatMap(ExerciseIdentity.init))
   }
 }
@@ -54,40 +57,41 @@ extension DemoFile {
 /// Returns the path under which a file is listed among the demos, or `path` unchanged if it is not
 /// listed.
 func demoPath(of path: String, among demos: [DemoFile]) -> String {
-  let place = SessionFile.place(of: path)
-  return demos.first { SessionFile.place(of: $0.path) == place }?.path ?? path
+  let resolved = SessionFile.absolutePath(of: path)
+  return demos.first { SessionFile.absolutePath(of: $0.path) == resolved }?.path ?? path
 }
 
 /// The maximum number of scenario files listed from one folder.
-private let mostPages = 200
+private let maxScenariosPerFolder = 200
 /// The size above which a file is assumed to be a session, and is not read just to get its title.
-private let longestDemo = 100_000
+private let maxDemoBytes = 100_000
 
-private func place(_ folder: String) -> String { SessionFile.place(of: folder) }
+private func resolvedFolder(_ folder: String) -> String { SessionFile.absolutePath(of: folder) }
 
 /// Returns the last component of a folder's path, resolved against the current folder.
-private func lastName(of folder: String) -> String {
+private func lastComponent(of folder: String) -> String {
   URL(fileURLWithPath: folder).lastPathComponent
 }
 
-func inside(_ folder: String, _ name: String) -> String {
+func joinPath(_ folder: String, _ name: String) -> String {
   folder == "." ? name : folder.hasSuffix("/") ? folder + name : "\(folder)/\(name)"
 }
 
 /// Returns the sorted names of the scenario files in a folder.
-private func pages(in folder: String) -> [String] {
+private func scenarioFileNames(in folder: String) -> [String] {
   let names = (try? FileManager.default.contentsOfDirectory(atPath: folder)) ?? []
   return Array(
-    names.filter { $0.hasSuffix(".pbft") && !$0.hasPrefix(".") }.sorted(by: comesBefore)
-      .prefix(mostPages))
+    names.filter { $0.hasSuffix(".pbft") && !$0.hasPrefix(".") }.sorted(by: sortsBefore)
+      .prefix(maxScenariosPerFolder))
 }
 
 private func read(_ folder: String, _ kind: DemoFile.Kind) -> [DemoFile] {
-  pages(in: folder).map { name in
-    let path = inside(folder, name)
+  scenarioFileNames(in: folder).map { name in
+    let path = joinPath(folder, name)
     var status = stat()
-    let isShort = stat(path, &status) == 0 && status.st_size <= longestDemo
-    let text = isShort && (try? SessionFile.checkHasEnd(path)) != nil ? try? readText(path) : nil
+    let isShort = stat(path, &status) == 0 && status.st_size <= maxDemoBytes
+    let text =
+      isShort && (try? SessionFile.rejectSpecialFile(path)) != nil ? try? readText(path) : nil
     return DemoFile(name: String(name.dropLast(5)), path: path, kind: kind, text: text)
   }
 }

@@ -13,7 +13,7 @@ struct FileError: Error {
 /// Reads the text of a file or, if there is no such file, of the built-in scenario with that name.
 func readText(_ path: String) throws(FileError) -> String {
   if access(path, F_OK) != 0 {
-    if let page = BuiltInScenario(named: path) { return page.text }
+    if let scenario = BuiltInScenario(named: path) { return scenario.text }
     throw FileError(
       "\(path): there is no such file or demo; `pbftscope demos` lists the demos")
   }
@@ -26,8 +26,8 @@ func readPiece(of path: String, from start: Int, count: Int) -> [UInt8]? {
   guard descriptor >= 0 else { return nil }
   defer { close(descriptor) }
   var piece = [UInt8](repeating: 0, count: count)
-  let found = pread(descriptor, &piece, count, off_t(start))
-  return found < 0 ? nil : Array(piece[..<found])
+  let bytesRead = pread(descriptor, &piece, count, off_t(start))
+  return bytesRead < 0 ? nil : Array(piece[..<bytesRead])
 }
 
 /// Creates a folder and any missing parent folders; a failure ends the program with exit code 2.
@@ -47,8 +47,8 @@ func readScenario(_ path: String, from file: InputFile? = nil) throws -> Scenari
       StandardStreams.writeMessage("pbftscope: \(path): \(ignored.warning)")
     }
     return scenario
-  } catch let parseError as FileError {
-    throw fail(parseError.line)
+  } catch let fileError as FileError {
+    throw fail(fileError.line)
   } catch let error as LanguageError {
     throw fail("\(path): \(error.description)")
   }
@@ -67,13 +67,13 @@ func shellWord(_ path: String) -> String { path.quotedForShell }
 ///
 /// The base is the value of the environment variable `variable`, or else `fallback` inside the home
 /// folder. Returns nil if neither is available.
-func ownFolder(
-  _ variable: String, _ usual: String, _ environment: [String: String]
+func xdgFolder(
+  _ variable: String, _ fallback: String, _ environment: [String: String]
 ) -> String? {
   // The XDG specification requires relative paths to be ignored.
   if let folder = environment[variable], folder.hasPrefix("/") { return folder + "/pbftscope" }
   guard let home = environment["HOME"], home.hasPrefix("/") else { return nil }
-  return "\(home)/\(usual)/pbftscope"
+  return "\(home)/\(fallback)/pbftscope"
 }
 
 /// A path as it would be typed, with ~ for the home folder.

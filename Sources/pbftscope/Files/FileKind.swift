@@ -3,7 +3,7 @@ internal import Platform
 
 /// A kind of output file of this program, other than a scenario, recognised by its first bytes.
 enum FileKind {
-  case trace, svg, picture, export
+  case trace, svg, textScreenshot, export
 
   /// Detects the kind from a file's first bytes; returns nil for a scenario, a session or an
   /// unknown file.
@@ -18,7 +18,7 @@ enum FileKind {
     } else if row.hasPrefix(" "),
       row.contains(#/ faulty \d+/\d+| no (guarantee|progress)\b| may stall\b/#)
     {
-      self = .picture
+      self = .textScreenshot
     } else {
       return nil
     }
@@ -43,20 +43,20 @@ enum FileKind {
     switch self {
     case .trace: "a trace"
     case .svg: "an SVG screenshot"
-    case .picture: "a text screenshot"
+    case .textScreenshot: "a text screenshot"
     case .export: "an exported run"
     }
   }
 
   /// Returns the error for a file of this kind that was given where `expected` is needed.
-  func misplaced(_ path: String, expected: String) -> FileError {
-    let way =
+  func wrongKindError(_ path: String, expected: String) -> FileError {
+    let advice =
       switch self {
       case .trace: "compare it with `pbftscope diff \(shellWord(path)) OTHER`"
       case .export: "open the scenario or session that it was made from"
       case .svg: "open it in a browser"
-      case .picture: "view it with `cat \(shellWord(path))`"
+      case .textScreenshot: "view it with `cat \(shellWord(path))`"
       }
-    return FileError("\(path): expected \(expected), but this is \(name); \(way)")
+    return FileError("\(path): expected \(expected), but this is \(name); \(advice)")
   }
 }

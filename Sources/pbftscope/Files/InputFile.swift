@@ -56,7 +56,9 @@ final class InputFile {
 
   /// The whole text of a scenario or session.
   func text() throws(FileError) -> String {
-    if let kind = FileKind(try beginning()) { throw kind.misplaced(name, expected: "a scenario") }
+    if let kind = FileKind(try beginning()) {
+      throw kind.wrongKindError(name, expected: "a scenario")
+    }
     let tooLong: FileError = FileError.tooLong(name, expected: "a scenario")
     guard size <= TextLimits.fileSize else { throw tooLong }
     var bytes: [UInt8] = []

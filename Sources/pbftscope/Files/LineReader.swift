@@ -13,7 +13,7 @@ final class LineReader {
   var path: String { file.name }
 
   /// The number of the line that was read last, counted from one.
-  var number: Int { reader.lineNumber }
+  var lineNumber: Int { reader.lineNumber }
 
   /// The next line, or nil at the end; an error ends the program with exit code 2.
   func nextText() throws -> String? {
@@ -46,8 +46,8 @@ final class LineReader {
       }
     } catch let problem as TextProblem {
       throw fail("\(path): \(problem)")
-    } catch let parseError as FileError {
-      throw fail(parseError.line)
+    } catch let fileError as FileError {
+      throw fail(fileError.line)
     }
   }
 }

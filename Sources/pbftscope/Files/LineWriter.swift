@@ -4,12 +4,12 @@ internal import Platform
 /// Writes a command's output line by line, with control characters and embedded line breaks
 /// escaped.
 struct LineWriter {
-  private var pieces: BufferedWriter
+  private var writer: BufferedWriter
 
   /// Creates a writer for stdout, or for stderr when stdout carries other data.
-  init(_ stream: Int32 = STDOUT_FILENO) { pieces = BufferedWriter(stream) }
+  init(_ stream: Int32 = STDOUT_FILENO) { writer = BufferedWriter(stream) }
 
-  mutating func write(_ line: String) { pieces.write(line.visible + "\n") }
+  mutating func write(_ line: String) { writer.write(line.escapingControls + "\n") }
 
   /// Writes a text of several lines.
   mutating func write(lines text: String) {
@@ -19,16 +19,16 @@ struct LineWriter {
   }
 
   /// Writes out the buffered lines.
-  mutating func flush() { pieces.flush() }
+  mutating func flush() { writer.flush() }
 
   /// Whether every write so far has succeeded.
-  var isWhole: Bool { pieces.problem == nil }
+  var allWritesSucceeded: Bool { writer.problem == nil }
 
   /// Flushes the buffer, and throws if any write to stdout failed.
   mutating func finish() throws(FileError) {
     flush()
     // A failed write to stderr must not change the command's exit status.
-    if let problem = pieces.problem, pieces.descriptor == STDOUT_FILENO {
+    if let problem = writer.problem, writer.descriptor == STDOUT_FILENO {
       throw FileError("stdout: the output is incomplete: \(problem)")
     }
   }
@@ -71,6 +71,6 @@ struct BufferedWriter {
 
 /// Returns the text with all terminal control characters escaped, keeping its line breaks.
 func visibleLines(_ text: String) -> String {
-  text.split(separator: "\n", omittingEmptySubsequences: false).map { String($0).visible }
+  text.split(separator: "\n", omittingEmptySubsequences: false).map { String($0).escapingControls }
     .joined(separator: "\n")
 }

@@ -14,7 +14,7 @@ final class OutputFile {
   let replaced: String?
   private var writer: BufferedWriter
   /// The temporary and final paths; nil if the destination is written directly.
-  private var move: (from: String, to: String)?
+  private var pendingRename: (from: String, to: String)?
   /// Whether the destination did not exist when this file was opened.
   private let isNew: Bool
 
@@ -27,13 +27,13 @@ final class OutputFile {
     self.path = path
     guard !path.isEmpty else { throw FileError("the file name is empty; give a name") }
     var old = stat()
-    let isPage = Self.target(of: path).lowercased().hasSuffix(".pbft")
+    let hasScenarioExtension = Self.target(of: path).lowercased().hasSuffix(".pbft")
     guard stat(path, &old) == 0 else {
-      guard isSession || !isPage else { throw Self.misnamed(path) }
+      guard isSession || !hasScenarioExtension else { throw Self.reservedExtensionError(path) }
       replaced = nil
       var link = stat()
       isNew = lstat(Self.target(of: path), &link) != 0
-      (writer, move) = try Self.beside(path, nil)
+      (writer, pendingRename) = try Self.createTemporary(path, nil)
       return
     }
     isNew = false
@@ -43,7 +43,7 @@ final class OutputFile {
     default:
       replaced = nil
       let descriptor = open(path, O_WRONLY | O_CLOEXEC | O_NOCTTY)
-      guard descriptor >= 0 else { throw Self.refused(path) }
+      guard descriptor >= 0 else { throw Self.writeError(path) }
       writer = BufferedWriter(descriptor)
       return
     }
@@ -51,22 +51,24 @@ final class OutputFile {
       let name = input == path ? "the input file" : "the same file as the input \(input)"
       throw FileError("\(path): this is \(name); choose another name")
     }
-    guard !JournalFile.isHeld(path) else {
+    guard !JournalFile.isLocked(path) else {
       throw FileError(
         "\(path): this is the journal of a running pbftscope; choose another name")
     }
-    guard isSession || old.st_size == 0 || !isPage else { throw Self.misnamed(path) }
-    if let stream = Self.stream(to: old) {
+    guard isSession || old.st_size == 0 || !hasScenarioExtension else {
+      throw Self.reservedExtensionError(path)
+    }
+    if let stream = Self.existingDescriptor(for: old) {
       replaced = nil
       writer = BufferedWriter(stream)
       return
     }
-    guard access(path, W_OK) == 0 else { throw Self.refused(path) }
+    guard access(path, W_OK) == 0 else { throw Self.writeError(path) }
     replaced = old.st_size == 0 ? nil : FileKind(at: path)?.name ?? "\(old.st_size) bytes"
-    (writer, move) = try Self.beside(path, old)
+    (writer, pendingRename) = try Self.createTemporary(path, old)
   }
 
-  private static func misnamed(_ path: String) -> FileError {
+  private static func reservedExtensionError(_ path: String) -> FileError {
     FileError(
       "\(path): the extension .pbft is reserved for scenarios and sessions; choose another name, such as x.jsonl or x.svg"
     )
@@ -74,14 +76,15 @@ final class OutputFile {
 
   deinit {
     close(writer.descriptor)
-    if let move { PartialFileCleanup.remove(move.from) }
+    if let pendingRename { PartialFileCleanup.remove(pendingRename.from) }
   }
 
   /// Whether this file is the same file or pipe as stdout; false for a terminal.
   var isStandardOutput: Bool {
-    var (own, output) = (stat(), stat())
-    return fstat(writer.descriptor, &own) == 0 && fstat(STDOUT_FILENO, &output) == 0
-      && FileIdentity(own) == FileIdentity(output) && own.st_mode & S_IFMT != S_IFCHR
+    var (fileStatus, stdoutStatus) = (stat(), stat())
+    return fstat(writer.descriptor, &fileStatus) == 0 && fstat(STDOUT_FILENO, &stdoutStatus) == 0
+      && FileIdentity(fileStatus) == FileIdentity(stdoutStatus)
+      && fileStatus.st_mode & S_IFMT != S_IFCHR
   }
 
   func write(_ text: String) { writer.write(text) }
@@ -94,18 +97,18 @@ final class OutputFile {
     if let problem = writer.problem {
       throw FileError("\(path): the output is incomplete: \(problem)")
     }
-    guard let move else { return }
+    guard let pendingRename else { return }
     // Sync before renaming, or a power cut could leave an empty file under the final name.
-    guard JournalFile.sync(writer.descriptor) else { throw Self.refused(path) }
-    self.move = nil
+    guard JournalFile.sync(writer.descriptor) else { throw Self.writeError(path) }
+    self.pendingRename = nil
     defer { PartialFileCleanup.forget() }
     var other = stat()
-    let isTaken = isNew && lstat(move.to, &other) == 0
-    guard !isTaken, rename(move.from, move.to) == 0 else {
+    let isTaken = isNew && lstat(pendingRename.to, &other) == 0
+    guard !isTaken, rename(pendingRename.from, pendingRename.to) == 0 else {
       let reason = isTaken ? "another file now has this name" : lastSystemError
-      throw FileError("\(path): \(reason); the output is in \(move.from)")
+      throw FileError("\(path): \(reason); the output is in \(pendingRename.from)")
     }
-    JournalFile.syncFolder(folder(of: move.to))
+    JournalFile.syncFolder(folder(of: pendingRename.to))
   }
 
   /// Finishes the file, and reports on stderr if it replaced an existing file.
@@ -116,28 +119,28 @@ final class OutputFile {
 
   /// Creates a temporary file in the destination's folder, with the owner and mode of the file that
   /// it will replace.
-  private static func beside(
+  private static func createTemporary(
     _ path: String, _ old: stat?
   ) throws(FileError) -> (BufferedWriter, (from: String, to: String)?) {
-    let end = target(of: path)
+    let destination = target(of: path)
     var number = 0
     while true {
       number += 1
-      let new = "\(folder(of: end))/.pbftscope-\(getpid())-\(number)"
-      let descriptor = PartialFileCleanup.create(new)
+      let temporaryPath = "\(folder(of: destination))/.pbftscope-\(getpid())-\(number)"
+      let descriptor = PartialFileCleanup.create(temporaryPath)
       if descriptor < 0, errno == EEXIST { continue }
-      guard descriptor >= 0 else { throw refused(path) }
+      guard descriptor >= 0 else { throw writeError(path) }
       if let old {
         // Changing the owner may fail without privileges. It can also clear mode bits, so set the
         // mode afterwards.
         _ = fchown(descriptor, old.st_uid, old.st_gid)
         fchmod(descriptor, old.st_mode & 0o7777)
       }
-      return (BufferedWriter(descriptor), (new, end))
+      return (BufferedWriter(descriptor), (temporaryPath, destination))
     }
   }
 
-  static func refused(_ path: String) -> FileError {
+  static func writeError(_ path: String) -> FileError {
     FileError(
       "\(path): cannot be written: \(lastSystemError); choose a folder that you can write to")
   }
@@ -156,7 +159,7 @@ final class OutputFile {
 
   /// Returns a duplicate of a descriptor that already writes to the file, as stdout does after `>
   /// FILE`.
-  private static func stream(to file: stat) -> Int32? {
+  private static func existingDescriptor(for file: stat) -> Int32? {
     for descriptor in STDOUT_FILENO..<256 {
       var status = stat()
       let mode = fcntl(descriptor, F_GETFL)
@@ -181,7 +184,7 @@ extension OutputFile {
     _ name: String, in folder: String, _ texts: [(ending: String, text: String)]
   ) throws(FileError) -> [String] {
     try PartialFileCleanup.withSignalsBlocked { () throws(FileError) -> [String] in
-      let names = try freeNames(name, texts.map(\.ending), in: folder)
+      let names = try reserveNames(name, texts.map(\.ending), in: folder)
       do throws(FileError) {
         for (name, (_, text)) in zip(names, texts) {
           let file = try OutputFile("\(folder)/\(name)")
@@ -197,24 +200,24 @@ extension OutputFile {
   }
 
   /// Finds unused file names and reserves them by creating empty files.
-  private static func freeNames(
-    _ name: String, _ endings: [String], in folder: String
+  private static func reserveNames(
+    _ name: String, _ extensions: [String], in folder: String
   ) throws(FileError) -> [String] {
     var number = 1
     while true {
-      let names = endings.map { name + (number == 1 ? "" : "-\(number)") + $0 }
-      let made = names.prefix { make("\(folder)/\($0)") }
-      if made.count == names.count { return names }
-      let problem = errno
-      made.forEach { unlink("\(folder)/\($0)") }
-      errno = problem
-      guard problem == EEXIST else { throw refused(names[made.count]) }
+      let names = extensions.map { name + (number == 1 ? "" : "-\(number)") + $0 }
+      let created = names.prefix { createEmptyFile("\(folder)/\($0)") }
+      if created.count == names.count { return names }
+      let errorCode = errno
+      created.forEach { unlink("\(folder)/\($0)") }
+      errno = errorCode
+      guard errorCode == EEXIST else { throw writeError(names[created.count]) }
       number += 1
     }
   }
 
   /// Creates an empty file; returns false if the path exists or cannot be created.
-  private static func make(_ path: String) -> Bool {
+  private static func createEmptyFile(_ path: String) -> Bool {
     let descriptor = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o666)
     if descriptor >= 0 { close(descriptor) }
     return descriptor >= 0

@@ -4,12 +4,12 @@ internal import Platform
 /// unchanged since.
 struct OverwritableFiles {
   private struct Stamp: Equatable {
-    let number, size, seconds, nanoseconds: Int
+    let inode, size, seconds, nanoseconds: Int
 
     init?(of path: String) {
       var status = stat()
       guard stat(path, &status) == 0 else { return nil }
-      number = Int(truncatingIfNeeded: status.st_ino)
+      inode = Int(truncatingIfNeeded: status.st_ino)
       size = Int(status.st_size)
       seconds = Int(status.modificationTime.tv_sec)
       nanoseconds = Int(status.modificationTime.tv_nsec)
@@ -18,14 +18,14 @@ struct OverwritableFiles {
 
   private var stamps: [String: Stamp] = [:]
 
-  init(_ places: [String] = []) { places.forEach { note($0) } }
+  init(_ paths: [String] = []) { paths.forEach { record($0) } }
 
   /// Records a file's current inode, size and modification time.
-  mutating func note(_ place: String) { stamps[place] = Stamp(of: place) }
+  mutating func record(_ path: String) { stamps[path] = Stamp(of: path) }
 
   /// Whether the file was recorded and has not changed since.
-  func contains(_ place: String) -> Bool {
-    guard let stamp = stamps[place] else { return false }
-    return Stamp(of: place) == stamp
+  func contains(_ path: String) -> Bool {
+    guard let stamp = stamps[path] else { return false }
+    return Stamp(of: path) == stamp
   }
 }

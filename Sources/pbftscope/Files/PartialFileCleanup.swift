@@ -21,11 +21,11 @@ enum PartialFileCleanup {
     _ body: () throws(Failure) -> Value
   ) throws(Failure) -> Value {
     var blocked: sigset_t = sigset_t()
-    var before: sigset_t = sigset_t()
+    var previousMask: sigset_t = sigset_t()
     sigemptyset(&blocked)
     for number in signals { sigaddset(&blocked, number) }
-    pthread_sigmask(SIG_BLOCK, &blocked, &before)
-    defer { pthread_sigmask(SIG_SETMASK, &before, nil) }
+    pthread_sigmask(SIG_BLOCK, &blocked, &previousMask)
+    defer { pthread_sigmask(SIG_SETMASK, &previousMask, nil) }
     return try body()
   }
 
@@ -36,15 +36,15 @@ enum PartialFileCleanup {
     forget()
     path = strdup(name)
     for number in signals {
-      var before = sigaction()
-      sigaction(number, nil, &before)
+      var previousAction = sigaction()
+      sigaction(number, nil, &previousAction)
       let handler = signal(number) { number in
         if let path = PartialFileCleanup.path { unlink(path) }
         signal(number, SIG_DFL)
         raise(number)
       }
       // A signal that was ignored or already had a handler stays that way.
-      if handler != nil { sigaction(number, &before, nil) }
+      if handler != nil { sigaction(number, &previousAction, nil) }
     }
   }
 

@@ -11,37 +11,38 @@ enum SessionFile {
   struct Opened {
     let history: History
     /// The scenario, which may consist of just a cluster configuration.
-    let page: Scenario
+    let scenario: Scenario
     let lesson: Lesson?
     /// The recorded part of the file that follows the scenario; nil for a plain scenario.
     let session: Session?
     /// Whether saving this session over its file would lose none of the file's contents.
-    let isWhole: Bool
+    let canResaveLosslessly: Bool
     let report: ReplayReport
 
     /// Creates a new session from an initial history and an optional scenario, with no recorded
     /// part.
-    init(_ history: History, _ page: Scenario? = nil) {
+    init(_ history: History, _ scenario: Scenario? = nil) {
       self.history = history
-      self.page = page ?? Scenario(configuration: history.world.configuration, lines: [])
-      lesson = page.map { Lesson($0) }
+      self.scenario = scenario ?? Scenario(configuration: history.world.configuration, lines: [])
+      lesson = scenario.map { Lesson($0) }
       session = nil
-      isWhole = false
+      canResaveLosslessly = false
       report = ReplayReport()
     }
 
     init(_ loaded: SessionReader.Loaded) {
       history = loaded.history
       session = loaded.scenario.session
-      page = loaded.scenario
-      isWhole =
+      scenario = loaded.scenario
+      canResaveLosslessly =
         session != nil && session?.ignoredLine == nil && !loaded.hasComments
         && loaded.report.matches
       report = loaded.report
       // If a reached stop is missing, the lesson continues from the stop before the gap. A session
       // that began without a scenario has no lesson.
-      let reached = loaded.reached.enumerated().prefix { $0.element.number == $0.offset + 1 }
-      lesson = page.lines.isEmpty ? nil : Lesson(page, reached: reached.map(\.element.moment))
+      let reached = loaded.reachedStops.enumerated().prefix { $0.element.number == $0.offset + 1 }
+      lesson =
+        scenario.lines.isEmpty ? nil : Lesson(scenario, reachedStops: reached.map(\.element.moment))
     }
   }
 
@@ -49,9 +50,9 @@ enum SessionFile {
   ///
   /// A caller that has read the file already passes its `text`, because a pipe can be read only
   /// once.
-  static func whole(_ path: String, text: String? = nil) throws -> Opened {
+  static func loadOrExit(_ path: String, text: String? = nil) throws -> Opened {
     do throws(FileError) {
-      return try load(path, text: text, limit: History.ordinaryLimit, toLine: nil) {
+      return try load(path, text: text, limit: History.defaultLimit, toLine: nil) {
         "`pbftscope \(shellWord(path)) --to-line \($0)`"
       }
     } catch { throw fail(error.line) }
@@ -64,25 +65,25 @@ enum SessionFile {
   static func load(
     _ path: String, text: String? = nil, limit: Int, toLine line: Int?,
     by read: SessionReadDriver = readAtOnce,
-    way: (Int) -> String
+    partialLoadCommand: (Int) -> String
   ) throws(FileError) -> Opened {
     let contents: String = if let text { text } else { try readText(path) }
     var reader = SessionReader(contents, limit: limit, upTo: line)
     do throws(SessionProblem) {
       if try read(&reader) { return Opened(reader.loaded) }
     } catch {
-      throw fileError(path, error, way)
+      throw fileError(path, error, partialLoadCommand)
     }
-    throw stopped(path)
+    throw cancelledError(path)
   }
 
   /// Returns the error for a load that the user cancelled.
-  static func stopped(_ path: String) -> FileError {
+  static func cancelledError(_ path: String) -> FileError {
     FileError("\(path): loading was cancelled, and nothing has changed")
   }
 
   /// Creates a new cluster with one request from the first client in flight to the primary.
-  static func waitingRequest(_ configuration: Configuration, _ limit: Int) throws(CommandError)
+  static func newCluster(_ configuration: Configuration, _ limit: Int) throws(CommandError)
     -> Opened
   {
     var history = History(configuration, limit: limit)
@@ -92,7 +93,7 @@ enum SessionFile {
 
   /// Throws if the path is a pipe or a device, because reading one could block the screen
   /// indefinitely.
-  static func checkHasEnd(_ path: String) throws(FileError) {
+  static func rejectSpecialFile(_ path: String) throws(FileError) {
     var status = stat()
     guard stat(path, &status) == 0, ![S_IFREG, S_IFDIR].contains(status.st_mode & S_IFMT) else {
       return
@@ -101,16 +102,17 @@ enum SessionFile {
   }
 
   static func fileError(
-    _ path: String, _ problem: SessionProblem, _ way: (Int) -> String
+    _ path: String, _ problem: SessionProblem, _ partialLoadCommand: (Int) -> String
   ) -> FileError {
-    let offer = problem.loaded == nil ? "" : ": \(way(problem.upTo))"
-    return FileError("\(path): \(problem.description)\(offer)")
+    let suggestion =
+      problem.loaded == nil ? "" : ": \(partialLoadCommand(problem.firstUnloadableLine))"
+    return FileError("\(path): \(problem.description)\(suggestion)")
   }
 
   /// Returns the complete text of the session file.
-  static func text(of model: Model, on page: Scenario) -> String {
+  static func text(of model: Model, on scenario: Scenario) -> String {
     SessionWriter.file(
-      page, model.history, reached: model.reachedStops, program: PBFTScope.version)
+      scenario, model.history, reached: model.reachedStops, program: PBFTScope.version)
   }
 }
 
@@ -124,7 +126,7 @@ extension Model {
 /// Path resolution and atomic saving.
 extension SessionFile {
   /// Returns the absolute path of a file, with `~` expanded and symbolic links resolved.
-  static func place(of path: String) -> String {
+  static func absolutePath(of path: String) -> String {
     let home = FileManager.default.homeDirectoryForCurrentUser.path
     let expanded = path.hasPrefix("~/") ? home + path.dropFirst() : path
     return URL(fileURLWithPath: expanded).resolvingSymlinksInPath().path
@@ -132,7 +134,7 @@ extension SessionFile {
 
   /// Saves a session; an existing file is overwritten only if `mayReplace` is true.
   static func save(
-    _ model: Model, on page: Scenario, to path: String, mayReplace: Bool
+    _ model: Model, on scenario: Scenario, to path: String, mayReplace: Bool
   ) throws(FileError) {
     var status = stat()
     if stat(path, &status) == 0 {
@@ -141,13 +143,13 @@ extension SessionFile {
       }
       // Let a journal that is in use pass this check, because `OutputFile` rejects it with a more
       // specific error.
-      guard mayReplace || JournalFile.isHeld(path) else {
+      guard mayReplace || JournalFile.isLocked(path) else {
         throw FileError(
           "\(path) already exists with other content; save under another name")
       }
     }
     let file = try OutputFile(path, isSession: true)
-    file.write(text(of: model, on: page))
+    file.write(text(of: model, on: scenario))
     try file.finish()
   }
 }

@@ -7,28 +7,29 @@ struct SettingsFile {
   /// The file's path for display, with `~` for the home folder; nil if the environment names no
   /// folder for it.
   let name: String?
-  let isThere: Bool
+  let exists: Bool
   let displayPreferences: DisplayPreferences
   /// The errors from reading and parsing the file, one line each.
   let problems: [String]
 
   /// The maximum size of a settings file; a larger file is rejected.
-  private static let longest = 20_000
+  private static let maxBytes = 20_000
 
   /// Reads the file from the XDG configuration folder; a missing file is not an error.
   init(_ environment: [String: String] = ProcessInfo.processInfo.environment) {
     var (text, problems) = ("", [String]())
-    let path = ownFolder("XDG_CONFIG_HOME", ".config", environment).map { $0 + "/config" }
-    isThere = path.map { access($0, F_OK) == 0 } ?? false
+    let path = xdgFolder("XDG_CONFIG_HOME", ".config", environment).map { $0 + "/config" }
+    exists = path.map { access($0, F_OK) == 0 } ?? false
     name = path.map { shortPath($0, environment) }
-    let place = name ?? ""
+    let displayPath = name ?? ""
     if let path {
       do throws(FileError) { text = try Self.read(path) } catch {
-        problems.append("\(place): \(error.line)")
+        problems.append("\(displayPath): \(error.line)")
       }
     }
     displayPreferences = DisplayPreferences(parsing: text)
-    self.problems = problems + displayPreferences.parseErrors.map { "\(place): \($0.description)" }
+    self.problems =
+      problems + displayPreferences.parseErrors.map { "\(displayPath): \($0.description)" }
   }
 
   private static func read(_ path: String) throws(FileError) -> String {
@@ -40,11 +41,11 @@ struct SettingsFile {
     guard status.st_mode & S_IFMT != S_IFDIR else {
       throw FileError("this is a folder; expected a file with lines such as `theme light`")
     }
-    guard let bytes = readPiece(of: path, from: 0, count: longest + 1) else {
+    guard let bytes = readPiece(of: path, from: 0, count: maxBytes + 1) else {
       throw FileError("the file cannot be read; check its permissions")
     }
-    guard bytes.count <= longest else {
-      throw FileError("the file is too long; expected at most \(longest / 1_000) kB")
+    guard bytes.count <= maxBytes else {
+      throw FileError("the file is too long; expected at most \(maxBytes / 1_000) kB")
     }
     do throws(TextProblem) {
       return try DecodedText(bytes).text

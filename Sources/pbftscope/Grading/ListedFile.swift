@@ -37,7 +37,7 @@ struct ListedFile: Sendable {
       }
     let parts: [String] = bytes.split(separator: Self.slash, omittingEmptySubsequences: false)
       .map(Self.text)
-    path = parts.joined(separator: "/").visible
+    path = parts.joined(separator: "/").escapingControls
     name = parts.last { !$0.isEmpty } ?? ""
     (stem, fileExtension) = kind == .folder ? (name, "") : Self.split(name)
   }
@@ -190,10 +190,10 @@ extension ListedFile {
     guard kind == .file, let id = parts.firstIndex(where: isNumber), id > 0, id + 1 < parts.count
     else { return nil }
     let upload: Substring = parts[id + 1]
-    let isEntry: Bool = upload == "text.html" || upload == "link.html"
+    let isOnlineEntry: Bool = upload == "text.html" || upload == "link.html"
     var words: ArraySlice<Substring> = parts[..<id]
     if words.count > 1, words.last?.lowercased() == "late" { words.removeLast() }
-    guard isEntry || (isNumber(upload) && id + 2 < parts.count),
+    guard isOnlineEntry || (isNumber(upload) && id + 2 < parts.count),
       !words.joined().contains(where: \.isNumber)
     else { return nil }
     return ((words + [parts[id]]).joined(separator: "_"), upload)

@@ -4,14 +4,14 @@ internal import Language
 struct ResultNames {
   private let folder: String
   /// The name that each result should have, without `.json`.
-  private let wanted: [String]
+  private let preferredNames: [String]
   private let reserved: Set<String>
   /// The files written so far, compared by identity because some file systems ignore case.
   private var written: Set<FileIdentity> = []
 
   /// The maximum length of a name, which leaves room for a number and `.json` within the 255 bytes
   /// of a file name.
-  private static let longest: Int = 240
+  private static let maxNameBytes: Int = 240
 
   /// Names each result after its submission's label, or after its student if the label is not
   /// unique.
@@ -19,8 +19,8 @@ struct ResultNames {
     var counts: [String: Int] = [:]
     for label in labels { counts[label, default: 0] += 1 }
     self.folder = folder
-    wanted = zip(labels, students).map { Self.fileName(counts[$0] == 1 ? $0 : $1) }
-    reserved = Set(wanted.map { $0.lowercased() })
+    preferredNames = zip(labels, students).map { Self.fileName(counts[$0] == 1 ? $0 : $1) }
+    reserved = Set(preferredNames.map { $0.lowercased() })
   }
 
   /// Calls `write` with a unique path for the result at `index`, adding a number if the name is
@@ -28,24 +28,24 @@ struct ResultNames {
   mutating func withPath(_ index: Int, _ write: (String) throws(FileError) -> Void)
     throws(FileError)
   {
-    var (name, number): (String, Int) = (wanted[index], 1)
+    var (name, number): (String, Int) = (preferredNames[index], 1)
     while FileIdentity(of: path(name)).map(written.contains) == true
       || (number > 1 && reserved.contains(name.lowercased()))
     {
       number += 1
-      name = "\(wanted[index])-\(number)"
+      name = "\(preferredNames[index])-\(number)"
     }
     try write(path(name))
     if let identity = FileIdentity(of: path(name)) { written.insert(identity) }
   }
 
-  private func path(_ name: String) -> String { inside(folder, "\(name).json") }
+  private func path(_ name: String) -> String { joinPath(folder, "\(name).json") }
 
   private static func fileName(_ name: String) -> String {
     var result: String = ""
     for scalar in name.unicodeScalars.drop(while: { $0 == "/" || $0 == "." }) {
-      let safe: Unicode.Scalar = scalar == "/" ? "-" : scalar.disturbsLine ? "_" : scalar
-      guard result.utf8.count + UTF8.width(safe) <= longest else { break }
+      let safe: Unicode.Scalar = scalar == "/" ? "-" : scalar.isLayoutControl ? "_" : scalar
+      guard result.utf8.count + UTF8.width(safe) <= maxNameBytes else { break }
       result.unicodeScalars.append(safe)
     }
     return result.isEmpty ? "_" : result

@@ -4,24 +4,25 @@ struct Roster {
   /// Warnings about skipped or oddly named files, one line each.
   private(set) var notes: [String] = []
   /// The exercise and the output, which may be among the submissions.
-  private let ownFiles: Set<FileIdentity>
+  private let ignoredFiles: Set<FileIdentity>
 
   init(_ arguments: [String], ignoring ownPaths: [String]) throws {
-    ownFiles = Set(ownPaths.compactMap(FileIdentity.init(of:)))
+    ignoredFiles = Set(ownPaths.compactMap(FileIdentity.init(of:)))
     var entries: [ListedFile] = []
     var folderArguments: Set<[UInt8]> = []
     for argument in arguments {
-      let named: [ListedFile] = ListedFile.named(by: argument)
-      guard !named.isEmpty else {
+      let matches: [ListedFile] = ListedFile.named(by: argument)
+      guard !matches.isEmpty else {
         throw fail("\(argument): there is no such file; expected a submission, or a folder of them")
       }
-      for file in named {
+      for file in matches {
         if file.kind != .folder {
           entries.append(file)
         } else if file.moodleStudent != nil {
           entries.append(file)
           folderArguments.insert(file.bytes)
-        } else if let contents = classContents(of: file), !contents.isEmpty || arguments.count == 1
+        } else if let contents = submissionEntries(of: file),
+          !contents.isEmpty || arguments.count == 1
         {
           entries += contents
         } else if arguments.count > 1 {
@@ -33,31 +34,31 @@ struct Roster {
     }
     var seen: Set<[UInt8]> = []
     group(withoutStrays(entries.filter { seen.insert($0.bytes).inserted }), folderArguments)
-    qualifyNames { $0.name = $0.place.name }
-    qualifyNames { $0.name = $0.place.path }
+    qualifyNames { $0.name = $0.rootEntry.name }
+    qualifyNames { $0.name = $0.rootEntry.path }
   }
 
   /// Returns the submissions in a folder, descending into a single subfolder that holds a Canvas or
   /// Moodle download.
-  private mutating func classContents(of folder: ListedFile) -> [ListedFile]? {
-    guard let all = folder.contents else { return nil }
+  private mutating func submissionEntries(of folder: ListedFile) -> [ListedFile]? {
+    guard let allEntries = folder.contents else { return nil }
     var contents: [ListedFile] = []
-    for entry in all {
+    for entry in allEntries {
       if entry.isLeftover {
         skip(entry, "it is a hidden or system file")
-      } else if entry.identity.map(ownFiles.contains) == true {
+      } else if entry.identity.map(ignoredFiles.contains) == true {
         skip(entry, "it is the exercise or the output")
       } else {
         contents.append(entry)
       }
     }
-    let others: [ListedFile] = contents.filter { !$0.isAttachment }
-    guard others.count == 1, let inner = others.first, inner.kind == .folder,
+    let nonAttachments: [ListedFile] = contents.filter { !$0.isAttachment }
+    guard nonAttachments.count == 1, let inner = nonAttachments.first, inner.kind == .folder,
       inner.moodleStudent == nil,
       inner.contents?.contains(where: { $0.moodleStudent != nil || $0.canvasUpload != nil }) == true
     else { return contents }
     for entry in contents where entry.isAttachment { skip(entry, "it is beside the download") }
-    return classContents(of: inner)
+    return submissionEntries(of: inner)
   }
 
   private mutating func withoutStrays(_ entries: [ListedFile]) -> [ListedFile] {
@@ -94,14 +95,16 @@ struct Roster {
       if !entry.hasUTF8Name {
         notes.append("\(entry.path): this is a name that is not UTF-8; it is shown as Latin-1")
       }
-      let known: String? =
+      let platformStudent: String? =
         entry.moodleStudent
         ?? entry.canvasUpload.flatMap {
           uploads[[$0.student, String($0.number)]] == 1 ? $0.student : nil
         }
-      let key: [UInt8] = known.map { entry.parent + [0] + $0.utf8 } ?? entry.bytes
+      let key: [UInt8] = platformStudent.map { entry.parent + [0] + $0.utf8 } ?? entry.bytes
       let index: Int = indices[key] ?? students.count
-      if index == students.count { students.append(Student(known ?? entry.stem, at: entry)) }
+      if index == students.count {
+        students.append(Student(platformStudent ?? entry.stem, at: entry))
+      }
       indices[key] = index
       students[index].add(entry, namingFolder: !folderArguments.contains(entry.bytes))
     }

@@ -13,7 +13,7 @@ struct Student: Sendable {
   /// The file chosen for grading, with notes on the files that were not.
   struct Choice: Sendable {
     let submission: Submission
-    let likeness: Exercise.Resemblance
+    let resemblance: Exercise.Resemblance
     let label: String
     /// A line for each file that is not graded, with the reason.
     let notes: [String]
@@ -21,16 +21,16 @@ struct Student: Sendable {
 
   var name: String
   /// The file or folder that the student is named after.
-  let place: ListedFile
+  let rootEntry: ListedFile
   private var files: [File] = []
   private var notes: [String] = []
   /// The number of further files and folders that may be examined for this student.
-  private var entriesLeft: Int = Student.mostEntries
+  private var entriesLeft: Int = Student.maxEntries
   private var hasUnreadableFolder: Bool = false
 
-  private static let mostEntries: Int = 100
+  private static let maxEntries: Int = 100
 
-  init(_ name: String, at place: ListedFile) { (self.name, self.place) = (name, place) }
+  init(_ name: String, at rootEntry: ListedFile) { (self.name, self.rootEntry) = (name, rootEntry) }
 
   /// Adds a file, or the files in a folder and its subfolders.
   mutating func add(_ entry: ListedFile, in folders: [String] = [], namingFolder: Bool = true) {
@@ -46,7 +46,7 @@ struct Student: Sendable {
     // Files come first, so that a large subfolder does not hide the answer beside it.
     for inner in contents.filter({ $0.kind != .folder }) + contents.filter({ $0.kind == .folder }) {
       guard entriesLeft > 0 else {
-        return notes.append("\(entry.path): only \(Self.mostEntries) files of a student are read")
+        return notes.append("\(entry.path): only \(Self.maxEntries) files of a student are read")
       }
       if let reason = inner.isLeftover ? "it is a hidden or system file" : inner.reasonToSkip {
         entriesLeft -= 1
@@ -68,29 +68,31 @@ struct Student: Sendable {
 
   /// Takes the first file that looks like an answer, so that handing in many attempts gains nothing.
   func choose(for exercise: Exercise) -> Choice {
-    var best: (file: File, submission: Submission, likeness: Exercise.Resemblance)?
+    var best: (file: File, submission: Submission, resemblance: Exercise.Resemblance)?
     for file in files.filter({ !$0.entry.isAccompanying }) + files.filter(\.entry.isAccompanying) {
       let submission: Submission = Self.read(file.entry, for: exercise)
-      var likeness: Exercise.Resemblance = exercise.resemblance(of: submission)
+      var resemblance: Exercise.Resemblance = exercise.resemblance(of: submission)
       // Rank a README lowest, because the error for an unreadable `answer.docx` helps the student
       // more.
-      if file.entry.isAccompanying, likeness != .answer { likeness = .unreadable }
-      if best.map({ likeness > $0.likeness }) ?? true { best = (file, submission, likeness) }
-      if likeness == .answer { break }
+      if file.entry.isAccompanying, resemblance != .answer { resemblance = .unreadable }
+      if best.map({ resemblance > $0.resemblance }) ?? true {
+        best = (file, submission, resemblance)
+      }
+      if resemblance == .answer { break }
     }
     guard let best else {
       let problem: String =
         hasUnreadableFolder
         ? "the folder cannot be read; check its permissions" : "the folder has no file to grade"
       return Choice(
-        submission: Submission(place.path, unreadable: problem), likeness: .unreadable,
+        submission: Submission(rootEntry.path, unreadable: problem), resemblance: .unreadable,
         label: name, notes: notes)
     }
     let others: [String] = files.filter { $0.entry.bytes != best.file.entry.bytes }.map {
       "\($0.entry.path): not graded, because \(best.file.entry.path) is graded for this student"
     }
     return Choice(
-      submission: best.submission, likeness: best.likeness, label: best.file.label,
+      submission: best.submission, resemblance: best.resemblance, label: best.file.label,
       notes: notes + others)
   }
 
@@ -100,7 +102,8 @@ struct Student: Sendable {
     }
     do throws(FileError) {
       return Submission(
-        file.path, bytes: try file.read(atMost: Submission.longest), in: exercise.history.world)
+        file.path, bytes: try file.read(atMost: Submission.maxFileBytes), in: exercise.history.world
+      )
     } catch { return Submission(file.path, unreadable: error.line) }
   }
 }

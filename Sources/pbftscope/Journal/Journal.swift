@@ -15,25 +15,25 @@ struct Journal {
   /// A change in whether the journal can be written, to be reported to the user.
   enum StatusChange {
     /// Writing failed for the given reason, and will be retried.
-    case stopped(String)
+    case failed(String)
     /// Writing works again, and no lines were lost.
-    case whole
+    case recovered
   }
 
   private let folder: StateFolder
   private var writer = SessionWriter()
-  private var page: Scenario
+  private var scenario: Scenario
   /// The scenario and earlier history with which the file will start; nil once the file has been
   /// created.
   private var beginning: String?
   private var file: JournalFile?
   /// Lines that could not be written yet.
-  private var waiting: [String] = []
+  private var pendingLines: [String] = []
   /// The error from the last attempt to write; nil if it succeeded.
   private(set) var problem: String?
   private var lastTry = ContinuousClock.now
   /// Whether data has been written but not yet synced to disk.
-  private var isUnsure = false
+  private var needsSync = false
   private var lastSync = ContinuousClock.now
 
   /// Creates a journal for a model that starts from `opened`.
@@ -41,38 +41,38 @@ struct Journal {
   /// The file is created only when there is a first change to record.
   init(of model: Model, from opened: SessionFile.Opened, in folder: StateFolder) {
     self.folder = folder
-    page = opened.page
+    scenario = opened.scenario
     folder.prune()
     restart(with: model, from: opened)
   }
 
   /// A journal that appends to the file from which a session was read.
   init(
-    of model: Model, on page: Scenario, continuing session: Session, in file: JournalFile,
+    of model: Model, on scenario: Scenario, continuing session: Session, in file: JournalFile,
     _ folder: StateFolder
   ) {
     self.folder = folder
     self.file = file
-    self.page = page
+    self.scenario = scenario
     writer = SessionWriter(
       continuing: session, model.history, reached: model.reachedStops, program: PBFTScope.version)
   }
 
   /// Begins a new journal: another session has replaced this one, whose journal stays as it is.
   mutating func restart(with model: Model, from opened: SessionFile.Opened) {
-    page = opened.page
+    scenario = opened.scenario
     startNewFile()
     let past: String = Self.text(lines(model))
     beginning?.append(past)
   }
 
   private mutating func startNewFile() {
-    (file, waiting, writer) = (nil, [], SessionWriter())
-    beginning = writer.beginning(page, program: PBFTScope.version)
+    (file, pendingLines, writer) = (nil, [], SessionWriter())
+    beginning = writer.beginning(scenario, program: PBFTScope.version)
   }
 
   /// Whether the user has done anything, and the journal holds all of it.
-  var isKept: Bool { file != nil && waiting.isEmpty }
+  var isFullySaved: Bool { file != nil && pendingLines.isEmpty }
 
   /// The lines for everything done since the last call.
   private mutating func lines(_ model: Model) -> [String] {
@@ -88,22 +88,22 @@ struct Journal {
   /// After a failure the lines are kept and retried once a second and on the last call, since a
   /// full disk may soon have space again.
   mutating func record(_ model: Model, isLast: Bool = false) -> StatusChange? {
-    if file?.isGone == true {
+    if file?.isDeleted == true {
       // The file was deleted, so write the whole session to a new one.
       startNewFile()
     }
-    waiting += lines(model)
+    pendingLines += lines(model)
     if problem != nil, !isLast, lastTry.duration(to: .now) < .seconds(1) { return nil }
     do throws(FileError) {
-      if !waiting.isEmpty { try append(waiting) }
-      waiting = []
+      if !pendingLines.isEmpty { try append(pendingLines) }
+      pendingLines = []
       try sync(unlessRunning: model.tickInterval != nil)
       defer { problem = nil }
-      return problem == nil ? nil : .whole
+      return problem == nil ? nil : .recovered
     } catch {
       lastTry = .now
       defer { problem = error.line }
-      return problem == nil ? .stopped(error.line) : nil
+      return problem == nil ? .failed(error.line) : nil
     }
   }
 
@@ -111,7 +111,7 @@ struct Journal {
     if let file {
       try file.append(Self.text(lines))
     } else {
-      try folder.make()
+      try folder.create()
       let file = try folder.newJournal()
       folder.prune()
       do throws(FileError) {
@@ -124,15 +124,15 @@ struct Journal {
       self.file = file
       beginning = nil
     }
-    isUnsure = true
+    needsSync = true
   }
 
   private mutating func sync(unlessRunning isRunning: Bool) throws(FileError) {
-    guard isUnsure, let file else { return }
+    guard needsSync, let file else { return }
     let now = ContinuousClock.now
     if isRunning, lastSync.duration(to: now) < .seconds(1) { return }
     try file.sync()
-    isUnsure = false
+    needsSync = false
     lastSync = now
   }
 }

@@ -48,7 +48,7 @@ final class JournalFile {
   }
 
   /// Whether a running instance of the program has locked the file.
-  static func isHeld(_ path: String) -> Bool {
+  static func isLocked(_ path: String) -> Bool {
     let descriptor = open(path, O_RDONLY | O_CLOEXEC)
     guard descriptor >= 0 else { return false }
     defer { close(descriptor) }
@@ -57,11 +57,11 @@ final class JournalFile {
 
   /// Reads the file from its start in 64 KiB blocks, stopping at the end or once `limit` bytes are
   /// reached.
-  func contents(most: Int) throws(FileError) -> [UInt8] {
+  func contents(limit: Int) throws(FileError) -> [UInt8] {
     var bytes: [UInt8] = []
     var piece = [UInt8](repeating: 0, count: 1 << 16)
     while true {
-      if bytes.count >= most { return bytes }
+      if bytes.count >= limit { return bytes }
       let count = pread(descriptor, &piece, piece.count, off_t(bytes.count))
       if count < 0, errno == EINTR { continue }
       guard count >= 0 else { throw FileError("\(path) cannot be read: \(lastSystemError)") }
@@ -111,7 +111,7 @@ final class JournalFile {
   }
 
   /// Whether the file has been deleted while it was open.
-  var isGone: Bool {
+  var isDeleted: Bool {
     var status = stat()
     return fstat(descriptor, &status) == 0 && status.st_nlink == 0
   }

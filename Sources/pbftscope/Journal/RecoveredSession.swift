@@ -19,7 +19,7 @@ struct RecoveredSession {
       throw FileError.tooLong(file.path, expected: "a session")
     }
     let decoded: DecodedText = try DecodedText(
-      try file.contents(most: TextLimits.fileSize), of: file.path)
+      try file.contents(limit: TextLimits.fileSize), of: file.path)
     let loaded: SessionReader.Loaded?
     var damage: [String] = []
     do throws(SessionProblem) {
@@ -27,17 +27,17 @@ struct RecoveredSession {
       loaded = try read(&reader) ? reader.loaded : nil
     } catch {
       // A power cut can damage the last line and still keep its line break.
-      guard let before = error.loaded, error.column != nil,
+      guard let validPart = error.loaded, error.column != nil,
         error.line == decoded.text.utf8.count(where: { $0 == 0x0A })
       else {
         throw SessionFile.fileError(file.path, error) {
           "`pbftscope \(shellWord(file.path)) --to-line \($0)`"
         }
       }
-      loaded = before
+      loaded = validPart
       damage = ["line \(error.line): ignored the last line: \(error.problem)"]
     }
-    guard let loaded else { throw SessionFile.stopped(file.path) }
+    guard let loaded else { throw SessionFile.cancelledError(file.path) }
     opened = SessionFile.Opened(loaded)
     warnings = damage + opened.report.lines
     // If the replay differs from the recording, the file's step numbers do not match the history,
@@ -54,15 +54,15 @@ struct RecoveredSession {
   static func hasSession(_ file: JournalFile) throws(FileError) -> Bool {
     // The `session` line is nearly always near the start, so try the first 64 KiB before the whole
     // file.
-    for most in [1 << 16, TextLimits.fileSize] {
-      let bytes: [UInt8] = try file.contents(most: most)
+    for byteLimit in [1 << 16, TextLimits.fileSize] {
+      let bytes: [UInt8] = try file.contents(limit: byteLimit)
       do throws(TextProblem) {
         if Session.begins(in: try DecodedText(bytes).text) { return true }
       } catch .binary {
         // A power cut can leave a new journal with nothing but zeros.
         return false
       } catch { throw FileError("\(file.path): \(error)") }
-      if bytes.count < most { break }
+      if bytes.count < byteLimit { break }
     }
     return false
   }

@@ -6,20 +6,20 @@ internal import Screens
 struct SolvedFile {
   private let path: String
   /// The solved exercises that were last read from the file or passed to `save`.
-  private var known: SolvedExercises
+  private var stored: SolvedExercises
   /// The reason why the file must not be overwritten, such as a newer format version; nil if it may
   /// be.
   private(set) var problem: String?
 
   private static let version = 1
   /// The maximum number of bytes that are read; a valid file is far shorter.
-  private static let longest = 100_000
+  private static let maxBytes = 100_000
 
   /// Reads the file; a missing file is not an error.
   init(in folder: StateFolder) {
     path = "\(folder.path)/solved"
-    known = SolvedExercises()
-    guard let bytes = readPiece(of: path, from: 0, count: Self.longest) else { return }
+    stored = SolvedExercises()
+    guard let bytes = readPiece(of: path, from: 0, count: Self.maxBytes) else { return }
     let lines: [String] = TextLines((try? DecodedText(bytes).text) ?? "").filter { !$0.isEmpty }
     let head = lines.first?.split(separator: " ") ?? []
     guard head.count == 2, head[0] == "solved", let version = Int(head[1]) else {
@@ -36,21 +36,21 @@ struct SolvedFile {
       let words = line.split(separator: " ")
       // Skip a damaged line, and keep the other entries.
       if words.count == 2, let count = Int(words[1]), count >= 0 {
-        known.note(String(words[0]), commands: count)
+        stored.recordSolution(String(words[0]), commands: count)
       }
     }
   }
 
-  var solved: SolvedExercises { known }
+  var solved: SolvedExercises { stored }
 
   /// Saves the solved exercises if they have changed, and returns an error message on failure.
-  mutating func keep(_ solved: SolvedExercises, in folder: StateFolder) -> String? {
-    guard solved != known else { return nil }
-    known = solved
+  mutating func save(_ solved: SolvedExercises, in folder: StateFolder) -> String? {
+    guard solved != stored else { return nil }
+    stored = solved
     if let problem { return "your solved exercises are not saved: \(problem)" }
-    let lines = solved.fewest.sorted { $0.key < $1.key }.map { "\($0.key) \($0.value)" }
+    let lines = solved.fewestCommands.sorted { $0.key < $1.key }.map { "\($0.key) \($0.value)" }
     do throws(FileError) {
-      try folder.make()
+      try folder.create()
       let file = try OutputFile(path)
       file.write((["solved \(Self.version)"] + lines).map { $0 + "\n" }.joined())
       try file.finish()

@@ -7,16 +7,16 @@ struct StateFolder {
   let path: String
 
   /// How many journals are kept.
-  static let kept = 20
+  static let maxJournals = 20
 
   /// Locates the folder; returns nil if neither `XDG_STATE_HOME` nor `HOME` is an absolute path.
   init?(_ environment: [String: String] = ProcessInfo.processInfo.environment) {
-    guard let path = ownFolder("XDG_STATE_HOME", ".local/state", environment) else { return nil }
+    guard let path = xdgFolder("XDG_STATE_HOME", ".local/state", environment) else { return nil }
     self.path = path
   }
 
   /// Creates the folder if it is missing, accessible only to its owner.
-  func make() throws(FileError) {
+  func create() throws(FileError) {
     var folder = ""
     for part in path.split(separator: "/") {
       folder += "/\(part)"
@@ -46,7 +46,7 @@ struct StateFolder {
     let length: Int
 
     /// The modification time, formatted in the local time zone.
-    var moment: String { StateFolder.text(time.tv_sec, "%Y-%m-%d %H:%M:%S") }
+    var formattedTime: String { StateFolder.text(time.tv_sec, "%Y-%m-%d %H:%M:%S") }
   }
 
   /// All journals, most recently modified first.
@@ -62,9 +62,9 @@ struct StateFolder {
       return Entry(
         path: "\(path)/\(name)", time: status.modificationTime, length: Int(status.st_size))
     }
-    .sorted { one, other in
-      (one.time.tv_sec, one.time.tv_nsec, one.path) > (
-        other.time.tv_sec, other.time.tv_nsec, other.path
+    .sorted { lhs, rhs in
+      (lhs.time.tv_sec, lhs.time.tv_nsec, lhs.path) > (
+        rhs.time.tv_sec, rhs.time.tv_nsec, rhs.path
       )
     }
   }
@@ -94,7 +94,7 @@ struct StateFolder {
 
   /// Removes all but the newest journals, except those that a running program holds.
   func prune() {
-    for entry in entries.dropFirst(Self.kept) {
+    for entry in entries.dropFirst(Self.maxJournals) {
       guard let file = try? JournalFile(appendingTo: entry.path) else { continue }
       file.remove()
     }
@@ -118,20 +118,21 @@ struct StateFolder {
 extension StateFolder {
   /// One line for each journal, the newest first.
   var list: [String] {
-    entries.map { "\($0.moment)  \($0.telling)  \($0.path)" }
+    entries.map { "\($0.formattedTime)  \($0.summary)  \($0.path)" }
   }
 }
 
 extension StateFolder.Entry {
   /// The number of bytes read from each end of a journal to summarise it.
-  private static let piece = 1 << 16
+  private static let sampleBytes = 1 << 16
 
   /// The journal's last step and title, as in `step 57 "The primary crashes"`, or the reason why it
   /// cannot be resumed.
-  var telling: String {
+  var summary: String {
     guard length <= TextLimits.fileSize else { return "unreadable: longer than 64 MB" }
-    guard let head = readPiece(of: path, from: 0, count: Self.piece),
-      let tail = readPiece(of: path, from: max(0, length - Self.piece), count: Self.piece)
+    guard let head = readPiece(of: path, from: 0, count: Self.sampleBytes),
+      let tail = readPiece(
+        of: path, from: max(0, length - Self.sampleBytes), count: Self.sampleBytes)
     else { return "unreadable: permission denied" }
     let lines = ((try? DecodedText(head).text) ?? "").split(
       separator: "\n", omittingEmptySubsequences: false)
@@ -142,7 +143,7 @@ extension StateFolder.Entry {
       } catch {
         return "unreadable: \(error)"
       }
-    } else if length <= Self.piece {
+    } else if length <= Self.sampleBytes {
       return "empty session"
     }
     let step =
@@ -150,8 +151,8 @@ extension StateFolder.Entry {
       .last { $0.hasPrefix("check ") || $0.hasPrefix("state ") }?.split(separator: " ").dropFirst()
       .first ?? "0"
     let title = lines.first { $0.hasPrefix("title ") }?.dropFirst(6) ?? "untitled"
-    let held = JournalFile.isHeld(path) ? "  open now" : ""
-    return "step \(step)\(held)  \(title)"
+    let openNote = JournalFile.isLocked(path) ? "  open now" : ""
+    return "step \(step)\(openNote)  \(title)"
   }
 }
 
@@ -161,9 +162,9 @@ extension StateFolder {
   ///
   /// Returns false if the marker cannot be written, so that the tour does not open every time.
   func isFirstRun() -> Bool {
-    let mark = "\(path)/toured"
-    guard access(mark, F_OK) != 0, (try? make()) != nil else { return false }
-    let file = open(mark, O_WRONLY | O_CREAT | O_EXCL, 0o600)
+    let markerPath = "\(path)/toured"
+    guard access(markerPath, F_OK) != 0, (try? create()) != nil else { return false }
+    let file = open(markerPath, O_WRONLY | O_CREAT | O_EXCL, 0o600)
     guard file >= 0 else { return false }
     close(file)
     return true

@@ -25,7 +25,7 @@ struct CheckCommand: ParsableCommand {
       """)
 
   @Argument(
-    help: "Scenario files, or the names of demos.", completion: .page,
+    help: "Scenario files, or the names of demos.", completion: .scenario,
     transform: resolveScenarioPath)
   var files: [String]
 
@@ -37,17 +37,17 @@ struct CheckCommand: ParsableCommand {
         isReadable = false
         continue
       }
-      let found = Self.problems(scenario)
-      for problem in found {
+      let problems = Self.problems(scenario)
+      for problem in problems {
         output.write("\(file):\(problem.line):\(problem.column): \(problem.message)")
         for reason in problem.reasons { output.write("  \(reason)") }
       }
-      count += found.count
+      count += problems.count
       let warnings: [Problem] = Self.warnings(scenario)
       for warning in warnings {
         output.write("\(file):\(warning.line):\(warning.column): warning: \(warning.message)")
       }
-      if found.isEmpty {
+      if problems.isEmpty {
         let verdict: String =
           warnings.isEmpty
           ? "no problems" : pluralised(warnings.count, "warning")
@@ -68,32 +68,32 @@ struct CheckCommand: ParsableCommand {
   }
 
   static func problems(_ scenario: Scenario) -> [Problem] {
-    var found = scenario.lessonErrors.map {
+    var problems = scenario.lessonErrors.map {
       Problem(line: $0.line, column: $0.column, message: $0.message)
     }
-    let known = Set(BuiltInScenario.lessons.map(\.name))
-    for name in scenario.about.needs
-    where !known.contains(name) && access("\(name).pbft", F_OK) != 0 {
-      found.append(
+    let lessonNames = Set(BuiltInScenario.lessons.map(\.name))
+    for name in scenario.metadata.prerequisites
+    where !lessonNames.contains(name) && access("\(name).pbft", F_OK) != 0 {
+      problems.append(
         Problem(line: 1, message: "`needs` names the lesson \(name), which does not exist"))
     }
     var player = ScenarioPlayer(scenario)
     do throws(LanguageError) {
       try player.play()
-      found += player.outcomes.filter { !$0.passed }.map {
+      problems += player.outcomes.filter { !$0.passed }.map {
         Problem(line: $0.line, message: "`\($0.text)`: \($0.failure ?? "")", reasons: $0.reasons)
       }
-      if !player.passed, let last = found.indices.last {
-        found[last].reasons += player.report.lines + player.upgradeAdvice()
+      if !player.passed, let last = problems.indices.last {
+        problems[last].reasons += player.report.lines + player.upgradeAdvice()
       }
-      if found.isEmpty { found += troublesOnScreen(scenario) }
+      if problems.isEmpty { problems += problemsOnScreen(scenario) }
     } catch {
-      found.append(
+      problems.append(
         Problem(
           line: error.line, column: error.column, message: error.message,
           reasons: player.upgradeAdvice()))
     }
-    return found.sorted { ($0.line, $0.column) < ($1.line, $1.column) }
+    return problems.sorted { ($0.line, $0.column) < ($1.line, $1.column) }
   }
 
   private static func warnings(_ scenario: Scenario) -> [Problem] {
@@ -106,7 +106,7 @@ struct CheckCommand: ParsableCommand {
   }
 
   /// Steps through the lesson on a simulated 80x24 screen, and returns the problems that occur.
-  private static func troublesOnScreen(_ scenario: Scenario) -> [Problem] {
+  private static func problemsOnScreen(_ scenario: Scenario) -> [Problem] {
     let lesson = Lesson(scenario)
     var model = Model(history: History(scenario.configuration), lesson: lesson)
     _ = model.update(.resize(Size(columns: 80, rows: 24)))

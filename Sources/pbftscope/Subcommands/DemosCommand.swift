@@ -24,20 +24,21 @@ struct DemosCommand: ParsableCommand {
   func run() throws {
     guard let copy else { return try list() }
     guard !copy.isEmpty else { throw fail("--copy \"\": expected the name of a folder") }
-    let missing = BuiltInScenario.all.filter { access(inside(copy, $0.file), F_OK) != 0 }
-    for page in missing {
-      let path = inside(copy, page.file)
+    let missing = BuiltInScenario.all.filter { access(joinPath(copy, $0.file), F_OK) != 0 }
+    for scenario in missing {
+      let path = joinPath(copy, scenario.file)
       try makeFolder(folder(of: path))
       let file = try OutputFile(path, isSession: true)
-      file.write(page.text)
+      file.write(scenario.text)
       try file.finish()
     }
     var output = LineWriter()
-    let others = BuiltInScenario.all.count - missing.count
+    let existingCount = BuiltInScenario.all.count - missing.count
     output.write(
-      "\(missing.count) demos written" + (others == 0 ? "" : ", \(others) already existed"))
+      "\(missing.count) demos written"
+        + (existingCount == 0 ? "" : ", \(existingCount) already existed"))
     if let first = BuiltInScenario.all.first {
-      output.write("open one: pbftscope \(shellWord(inside(copy, first.file)))")
+      output.write("open one: pbftscope \(shellWord(joinPath(copy, first.file)))")
     }
     try output.finish()
   }
@@ -45,18 +46,18 @@ struct DemosCommand: ParsableCommand {
   /// Prints the demos under topic headings on a terminal, or with the topic at the end of each line
   /// in a pipe.
   private func list() throws {
-    let pages: [BuiltInScenario] = BuiltInScenario.all
-    let demos: [DemoFile] = pages.map(DemoFile.init)
+    let scenarios: [BuiltInScenario] = BuiltInScenario.all
+    let demos: [DemoFile] = scenarios.map(DemoFile.init)
     let hasHeadings: Bool = isatty(STDOUT_FILENO) == 1
     var output = LineWriter()
     if hasHeadings {
       output.write("Open a demo with `pbftscope NAME`, then press Space to go through it.")
     }
-    for (group, places) in DemoGroup.sorting(demos) {
-      let width: Int = places.map { pages[$0].word.count }.max() ?? 0
+    for (group, indices) in DemoGroup.grouping(demos) {
+      let width: Int = indices.map { scenarios[$0].qualifiedName.count }.max() ?? 0
       if hasHeadings { output.write(lines: "\n\(group.title)") }
-      for place in places {
-        let line: String = pages[place].word.padded(width + 2) + demos[place].title
+      for index in indices {
+        let line: String = scenarios[index].qualifiedName.padded(width + 2) + demos[index].title
         output.write(hasHeadings ? "  \(line)" : "\(line)  [\(group.title)]")
       }
     }

@@ -8,25 +8,25 @@ struct DigestLabeller {
   private(set) var formatter: EventFormatter
 
   /// Creates a labeller that starts with the labels in `requestLabels`.
-  init(_ configuration: Configuration, letters: DigestList = []) {
-    formatter = EventFormatter(digests: letters, cluster: configuration.settings.cluster)
+  init(_ configuration: Configuration, requestLabels: DigestList = []) {
+    formatter = EventFormatter(digests: requestLabels, cluster: configuration.settings.cluster)
   }
 
   /// Assigns a label to the digest of each proposal in the events.
   ///
   /// Call this before printing any of the events, because a primary logs a request before it sends
   /// the proposal.
-  mutating func assignLetters(in traceEvents: some Sequence<TraceEvent>) {
+  mutating func assignLabels(in traceEvents: some Sequence<TraceEvent>) {
     for traceEvent in traceEvents {
-      switch traceEvent.kind.ofEither {
+      switch traceEvent.kind.unwrappingTwin {
       case .send(_, let message, _, _, _), .alter(_, let message, _, _, _):
-        assignLetter(to: message)
+        assignLabel(to: message)
       default: break
       }
     }
   }
 
-  private mutating func assignLetter(to message: Message) {
+  private mutating func assignLabel(to message: Message) {
     switch message {
     case .prePrepare, .benign:
       guard let digest = message.digest, digest != Batch.null.digest else { return }
@@ -36,7 +36,7 @@ struct DigestLabeller {
   }
 
   /// Updates the formatter if the event changes the cluster's membership.
-  mutating func note(_ traceEvent: TraceEvent) {
-    if case .observed(.replica, .epoch(let members)) = traceEvent.kind { formatter.follow(members) }
+  mutating func trackMembership(_ traceEvent: TraceEvent) {
+    if case .observed(.replica, .epoch(let members)) = traceEvent.kind { formatter.adopt(members) }
   }
 }

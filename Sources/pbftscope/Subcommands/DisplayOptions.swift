@@ -24,12 +24,12 @@ struct DisplayOptions: ParsableArguments {
     let file = SettingsFile()
     var displayPreferences = file.displayPreferences
     if let theme {
-      guard let named = Themes.named(theme) else {
+      guard let chosenTheme = Themes.named(theme) else {
         throw ValidationError(
           "there is no theme \"\(theme)\"; the themes are "
             + Themes.all.map(\.name).joined(separator: ", "))
       }
-      displayPreferences.theme = named
+      displayPreferences.theme = chosenTheme
     }
     displayPreferences.ascii = ascii ?? displayPreferences.ascii
     displayPreferences.mouse = mouse ?? displayPreferences.mouse

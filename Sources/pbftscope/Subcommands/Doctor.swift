@@ -15,29 +15,34 @@ struct Doctor: ParsableCommand {
       """)
 
   func run() throws {
-    let survey = TerminalInfo()
+    let terminalInfo = TerminalInfo()
     var output = LineWriter()
-    for finding in Self.lines(survey, ProcessInfo.processInfo.environment) {
-      output.write("\(finding.isMissing ? "!" : " ") \(finding.subject.padded(10)) \(finding.text)")
+    for diagnostic in Self.lines(terminalInfo, ProcessInfo.processInfo.environment) {
+      output.write(
+        "\(diagnostic.isProblem ? "!" : " ") \(diagnostic.subject.padded(10)) \(diagnostic.text)")
     }
     try output.finish()
-    if survey.error != nil { throw ExitCode(1) }
+    if terminalInfo.error != nil { throw ExitCode(1) }
   }
 
   /// One line of the report: its subject, its text, and whether it reports a problem.
   private struct Diagnostic {
-    var isMissing = false
+    var isProblem = false
     let subject, text: String
 
-    init(_ subject: String, _ text: String, isMissing: Bool = false) {
-      (self.subject, self.text, self.isMissing) = (subject, text, isMissing)
+    init(_ subject: String, _ text: String, isProblem: Bool = false) {
+      (self.subject, self.text, self.isProblem) = (subject, text, isProblem)
     }
   }
 
-  private static func lines(_ survey: TerminalInfo, _ environment: [String: String]) -> [Diagnostic]
+  private static func lines(_ terminalInfo: TerminalInfo, _ environment: [String: String])
+    -> [Diagnostic]
   {
-    [Diagnostic("program", PBFTScope.fullVersion), Diagnostic("system", system), terminal(survey)]
-      + (survey.error == nil ? screen(survey, environment) : [])
+    [
+      Diagnostic("program", PBFTScope.fullVersion), Diagnostic("system", system),
+      terminal(terminalInfo),
+    ]
+      + (terminalInfo.error == nil ? screen(terminalInfo, environment) : [])
       + settings(environment)
       + [state(environment), Diagnostic("demos", "\(BuiltInScenario.all.count) built in")]
   }
@@ -51,50 +56,56 @@ struct Doctor: ParsableCommand {
     return "\(text(names.sysname)) \(text(names.release)) \(text(names.machine))"
   }
 
-  private static func terminal(_ survey: TerminalInfo) -> Diagnostic {
-    if let error = survey.error {
+  private static func terminal(_ terminalInfo: TerminalInfo) -> Diagnostic {
+    if let error = terminalInfo.error {
       let advice = error.description.replacing("\n", with: "; ")
-      return Diagnostic("terminal", "\(advice); or `pbftscope --plain`", isMissing: true)
+      return Diagnostic("terminal", "\(advice); or `pbftscope --plain`", isProblem: true)
     }
-    var text = "TERM=\(survey.name)"
-    if let relative = survey.relative { text += ", treated as \(relative)" }
-    if survey.isCarried { text += "; using a built-in description because the system has none" }
+    var text = "TERM=\(terminalInfo.name)"
+    if let relative = terminalInfo.fallbackName { text += ", treated as \(relative)" }
+    if terminalInfo.usesBuiltInDescription {
+      text += "; using a built-in description because the system has none"
+    }
     return Diagnostic("terminal", text)
   }
 
-  private static func screen(_ survey: TerminalInfo, _ environment: [String: String])
+  private static func screen(_ terminalInfo: TerminalInfo, _ environment: [String: String])
     -> [Diagnostic]
   {
-    let size = survey.size
-    let isTold = size.columns > 0 && size.rows > 0
-    let isSmall = isTold && (size.columns < leastSize.columns || size.rows < leastSize.rows)
-    let least = "; the tabs need \(leastSize.columns)x\(leastSize.rows), so make the window larger"
+    let size = terminalInfo.size
+    let isSizeKnown = size.columns > 0 && size.rows > 0
+    let isSmall =
+      isSizeKnown
+      && (size.columns < minimumScreenSize.columns || size.rows < minimumScreenSize.rows)
+    let sizeAdvice =
+      "; the tabs need \(minimumScreenSize.columns)x\(minimumScreenSize.rows), so make the window larger"
     let noColour =
       environment["NO_COLOR", default: ""].isEmpty ? "" : "; turned off because NO_COLOR is set"
     let locale = ["LC_ALL", "LC_CTYPE", "LANG"].first { !environment[$0, default: ""].isEmpty }
-    let chosen = locale.map { "\($0)=\(environment[$0, default: ""])" } ?? "no locale is set"
+    let localeText = locale.map { "\($0)=\(environment[$0, default: ""])" } ?? "no locale is set"
     return [
       Diagnostic(
         "size",
-        isTold
-          ? "\(size.columns)x\(size.rows)" + (isSmall ? least : "")
+        isSizeKnown
+          ? "\(size.columns)x\(size.rows)" + (isSmall ? sizeAdvice : "")
           : "not reported by the terminal",
-        isMissing: isSmall),
-      Diagnostic("colours", "\(survey.colours)" + noColour),
-      Diagnostic("characters", "\(survey.letters.rawValue); \(chosen)"),
-      Diagnostic("mouse", survey.hasMouse ? "supported" : "not supported by this terminal"),
+        isProblem: isSmall),
+      Diagnostic("colours", "\(terminalInfo.colours)" + noColour),
+      Diagnostic("characters", "\(terminalInfo.encoding.rawValue); \(localeText)"),
+      Diagnostic("mouse", terminalInfo.hasMouse ? "supported" : "not supported by this terminal"),
     ]
   }
 
   private static func settings(_ environment: [String: String]) -> [Diagnostic] {
     let file = SettingsFile(environment)
     guard file.problems.isEmpty else {
-      return file.problems.map { Diagnostic("settings", $0, isMissing: true) }
+      return file.problems.map { Diagnostic("settings", $0, isProblem: true) }
     }
-    let nowhere = "no file: neither XDG_CONFIG_HOME nor HOME names a folder"
+    let noFolderMessage = "no file: neither XDG_CONFIG_HOME nor HOME names a folder"
     return [
       Diagnostic(
-        "settings", file.name.map { $0 + (file.isThere ? "" : " (does not exist)") } ?? nowhere)
+        "settings",
+        file.name.map { $0 + (file.exists ? "" : " (does not exist)") } ?? noFolderMessage)
     ]
   }
 
@@ -102,27 +113,27 @@ struct Doctor: ParsableCommand {
   private static func state(_ environment: [String: String]) -> Diagnostic {
     guard let folder = StateFolder(environment) else {
       return Diagnostic(
-        "sessions", "not saved: neither XDG_STATE_HOME nor HOME names a folder", isMissing: true)
+        "sessions", "not saved: neither XDG_STATE_HOME nor HOME names a folder", isProblem: true)
     }
     do throws(FileError) {
-      try folder.make()
+      try folder.create()
       try folder.checkReadable()
     } catch {
-      return Diagnostic("sessions", "not saved: \(error.line)", isMissing: true)
+      return Diagnostic("sessions", "not saved: \(error.line)", isProblem: true)
     }
     guard access(folder.path, W_OK) == 0 else {
       return Diagnostic(
         "sessions", "not saved: \(shortPath(folder.path, environment)) cannot be written to",
-        isMissing: true)
+        isProblem: true)
     }
     var system = statvfs()
     let isKnown = statvfs(folder.path, &system) == 0
-    let free = isKnown ? Int(system.f_bavail) * Int(system.f_frsize) / 1_000_000 : 0
+    let freeMegabytes = isKnown ? Int(system.f_bavail) * Int(system.f_frsize) / 1_000_000 : 0
     let count = folder.entries.count
     return Diagnostic(
       "sessions",
       "\(count) saved in \(shortPath(folder.path, environment))"
-        + (isKnown ? ", \(free) MB free" : ""),
-      isMissing: isKnown && free < 10)
+        + (isKnown ? ", \(freeMegabytes) MB free" : ""),
+      isProblem: isKnown && freeMegabytes < 10)
   }
 }

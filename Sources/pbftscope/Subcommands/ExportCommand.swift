@@ -28,7 +28,8 @@ struct ExportCommand: ParsableCommand {
       """)
 
   @Argument(
-    help: "A scenario file, the name or number of a demo, or a saved session.", completion: .page,
+    help: "A scenario file, the name or number of a demo, or a saved session.",
+    completion: .scenario,
     transform: resolveScenarioPath)
   var file: String?
 
@@ -106,11 +107,11 @@ struct ExportCommand: ParsableCommand {
       options.sequence = SequenceNumber(seq)
     }
     if let view {
-      guard let named = ExportOptions.view(named: view) else {
+      guard let parsedView = ExportOptions.view(named: view) else {
         throw fail(
           "--view \(view): expected a view such as 1, or 1.0 for the first view of epoch 1")
       }
-      options.view = named
+      options.view = parsedView
     }
     return options
   }
@@ -128,17 +129,18 @@ struct ExportCommand: ParsableCommand {
     }
     let count: Int = try CourseFolder(path: folder).write(options)
     try LineWriter.print(
-      text: "\(count) lessons written; open \(inside(folder, CourseSite.indexFile).visible)")
+      text:
+        "\(count) lessons written; open \(joinPath(folder, CourseSite.indexFile).escapingControls)")
   }
 
   /// A session as it was saved, or a scenario played to its end.
   private func play(_ file: String, for format: ExportFormat) throws -> Model {
-    let opened: SessionFile.Opened = try SessionFile.whole(file)
+    let opened: SessionFile.Opened = try SessionFile.loadOrExit(file)
     var model: Model = Model(history: opened.history, lesson: opened.lesson)
     let problems: [String] = opened.session == nil ? model.playWholeLesson() : opened.report.lines
     for line in problems { StandardStreams.writeMessage("pbftscope: \(file): \(line)") }
     // Export a lesson's first branch, which is its main run; later branches are variations.
-    if opened.session == nil, !opened.page.stops.isEmpty, !format.followsLesson {
+    if opened.session == nil, !opened.scenario.stops.isEmpty, !format.followsLesson {
       model.seek(Moment(branch: 0, step: 0))
     }
     return model

@@ -25,7 +25,7 @@ struct GradeCommand: ParsableCommand {
       """)
 
   @Argument(
-    help: "An exercise file, or the name of a built-in exercise.", completion: .page,
+    help: "An exercise file, or the name of a built-in exercise.", completion: .scenario,
     transform: resolveScenarioPath)
   var exercise: String
 
@@ -50,7 +50,7 @@ struct GradeCommand: ParsableCommand {
   func run() throws {
     let scenario: Scenario = try readScenario(exercise)
     var roster: Roster = try Roster(submissions, ignoring: [exercise, output].compactMap { $0 })
-    tell(roster.notes)
+    printNotes(roster.notes)
     guard !roster.students.isEmpty else {
       throw fail("\(submissions.joined(separator: ", ")): no submissions found")
     }
@@ -62,11 +62,11 @@ struct GradeCommand: ParsableCommand {
     } catch { throw fail("\(exercise): \(error)") }
     if try mustBeOneStudent(roster.students, shared) { roster.merge() }
     let students: [Student] = roster.students
-    let seeded: Scenario? = seedFrom == "file" ? scenario : nil
+    let scenarioToReseed: Scenario? = seedFrom == "file" ? scenario : nil
     let results: [Result] = [Int].concurrently(students.count) {
-      Self.grade(students[$0], shared, seeding: seeded)
+      Self.grade(students[$0], shared, seeding: scenarioToReseed)
     }
-    tell(results.flatMap(\.notes))
+    printNotes(results.flatMap(\.notes))
     let report: GradeReport = GradeReport(
       exercise: shared.title, grades: results.map(\.grade), start: start, stop: Self.milliseconds)
     try write(report, labels: results.map(\.label))
@@ -75,18 +75,18 @@ struct GradeCommand: ParsableCommand {
 
   private static var milliseconds: Int { Int(Date().timeIntervalSince1970 * 1_000) }
 
-  private func tell(_ notes: [String]) {
+  private func printNotes(_ notes: [String]) {
     StandardStreams.writeMessage(notes.map { "pbftscope: \($0)" }.joined(separator: "\n"))
   }
 
   /// Whether only one result can be written, so that all files are taken for one student's upload.
   private func mustBeOneStudent(_ students: [Student], _ exercise: Exercise) throws -> Bool {
-    guard format.isOfOne, students.count > 1 else { return false }
+    guard format.isSingleSubmission, students.count > 1 else { return false }
     if let output {
       let isFile: Bool = output.lowercased().hasSuffix(".json") || FileIdentity(of: output) != nil
       guard isFile, !Self.namesFolder(output) else { return false }
-      tell(["\(output) holds one result; to grade several students, give --output a folder"])
-    } else if students.count(where: { $0.choose(for: exercise).likeness == .answer }) > 1 {
+      printNotes(["\(output) holds one result; to grade several students, give --output a folder"])
+    } else if students.count(where: { $0.choose(for: exercise).resemblance == .answer }) > 1 {
       throw fail(
         "--format \(format.rawValue): this format has one file per submission; add --output FOLDER")
     }
@@ -119,7 +119,8 @@ struct GradeCommand: ParsableCommand {
   }
 
   private func write(_ report: GradeReport, labels: [String]) throws {
-    guard format.isOfOne, let output, report.grades.count > 1 || Self.namesFolder(output) else {
+    guard format.isSingleSubmission, let output, report.grades.count > 1 || Self.namesFolder(output)
+    else {
       return try write(report, to: output)
     }
     try makeFolder(output)
@@ -133,7 +134,7 @@ struct GradeCommand: ParsableCommand {
         }
       } catch { failures.append(error.line) }
     }
-    tell(failures)
+    printNotes(failures)
     if !failures.isEmpty { throw ExitCode(2) }
   }
 
@@ -158,8 +159,8 @@ struct GradeCommand: ParsableCommand {
   private var context: GradeReport.Context {
     guard format == .classroom50 else { return [] }
     let environment = ProcessInfo.processInfo.environment
-    func value(_ name: String, _ usual: String) -> String {
-      environment[name].flatMap { $0.isEmpty ? nil : $0 } ?? usual
+    func value(_ name: String, _ fallback: String) -> String {
+      environment[name].flatMap { $0.isEmpty ? nil : $0 } ?? fallback
     }
     let commit = value("COMMIT_URL", "unknown")
     return [

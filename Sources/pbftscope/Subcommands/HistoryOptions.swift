@@ -5,7 +5,7 @@ internal import Simulation
 struct HistoryOptions: ParsableArguments {
   @Option(
     help: "The maximum number of steps in the history, including alternatives that you tried.")
-  var historyLimit = History.ordinaryLimit
+  var historyLimit = History.defaultLimit
 
   @Flag(
     inversion: .prefixedNo,

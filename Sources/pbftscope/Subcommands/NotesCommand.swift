@@ -29,22 +29,22 @@ struct NotesCommand: ParsableCommand {
       throw fail(
         "no lesson is open; open one in another terminal, for example with pbftscope 1-normal-case")
     }
-    let began = ContinuousClock.now
-    var shown = ""
+    let start = ContinuousClock.now
+    var shownText = ""
     let isScreen = isatty(STDOUT_FILENO) == 1 && !once
     while true {
       let notes = try Self.notes(path)
-      if notes.text != shown {
-        shown = notes.text
-        if !isScreen { try LineWriter.print(text: shown) }
+      if notes.text != shownText {
+        shownText = notes.text
+        if !isScreen { try LineWriter.print(text: shownText) }
       }
       if once { return }
       if isScreen {
-        let minutes = Int(began.duration(to: .now).components.seconds) / 60
-        let plan = notes.minutes.map { " of \($0)" } ?? ""
+        let minutes = Int(start.duration(to: .now).components.seconds) / 60
+        let plannedMinutes = notes.minutes.map { " of \($0)" } ?? ""
         // Move the cursor to the top left and clear the screen, so that the notes do not scroll.
         if StandardStreams.send(
-          "\u{1b}[H\u{1b}[2J\(visibleLines(shown))\n\n\(minutes)\(plan) minutes\n",
+          "\u{1b}[H\u{1b}[2J\(visibleLines(shownText))\n\n\(minutes)\(plannedMinutes) minutes\n",
           on: STDOUT_FILENO) != nil
         {
           return
@@ -56,13 +56,15 @@ struct NotesCommand: ParsableCommand {
 
   /// Returns the speaker notes for a session's current stop, and the lesson's planned duration.
   private static func notes(_ path: String) throws -> (text: String, minutes: Int?) {
-    let opened = try SessionFile.whole(path)
+    let opened = try SessionFile.loadOrExit(path)
     guard let lesson = opened.lesson else { return ("no lesson is open in \(path)", nil) }
-    let place = lesson.lastPassed(in: opened.history)
+    let stopIndex = lesson.lastPassedStop(in: opened.history)
     do throws(LanguageError) {
-      var page = opened.page
-      page.session = nil
-      return (SpeakerNotes(try LessonOutline(page), at: place).text, page.about.minutes)
+      var scenario = opened.scenario
+      scenario.session = nil
+      return (
+        SpeakerNotes(try LessonOutline(scenario), at: stopIndex).text, scenario.metadata.minutes
+      )
     } catch {
       throw fail("\(path): \(error)")
     }
@@ -73,29 +75,31 @@ struct NotesCommand: ParsableCommand {
 struct SpeakerNotes {
   let outline: LessonOutline
   /// The stop that was passed last, counted from zero; nil before the first.
-  let place: Int?
+  let stopIndex: Int?
 
-  init(_ outline: LessonOutline, at place: Int?) { (self.outline, self.place) = (outline, place) }
+  init(_ outline: LessonOutline, at stopIndex: Int?) {
+    (self.outline, self.stopIndex) = (outline, stopIndex)
+  }
 
   var text: String {
     let count = outline.stops.count
     var lines = [outline.scenario.title ?? "A lesson"]
-    if let place, place < count {
-      lines.append("stop \(place + 1) of \(count)")
-      lines += tell(outline.stops[place])
-    } else if place == nil {
+    if let stopIndex, stopIndex < count {
+      lines.append("stop \(stopIndex + 1) of \(count)")
+      lines += describe(outline.stops[stopIndex])
+    } else if stopIndex == nil {
       lines.append("before stop 1 of \(count)")
     }
-    let next = place.map { $0 + 1 } ?? 0
+    let next = stopIndex.map { $0 + 1 } ?? 0
     if next < count {
-      lines += ["", "next:"] + tell(outline.stops[next]).map { "  \($0)" }
+      lines += ["", "next:"] + describe(outline.stops[next]).map { "  \($0)" }
     } else {
       lines += ["", "the lesson ends here"]
     }
     return lines.joined(separator: "\n")
   }
 
-  private func tell(_ stop: LessonOutline.Stop) -> [String] {
+  private func describe(_ stop: LessonOutline.Stop) -> [String] {
     var lines = stop.text.isEmpty ? [] : ["\"\(stop.text)\""]
     lines += stop.notes.map { "* \($0)" }
     if let question = stop.question {

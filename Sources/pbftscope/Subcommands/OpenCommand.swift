@@ -21,7 +21,7 @@ struct OpenCommand: ParsableCommand {
 
   @Argument(
     help: "A scenario file, the name or number of a demo, or a saved session.",
-    completion: .page, transform: resolveScenarioPath)
+    completion: .scenario, transform: resolveScenarioPath)
   var file: String?
 
   @Option(help: "Load the session file up to, but not including, this line.")
@@ -47,44 +47,45 @@ struct OpenCommand: ParsableCommand {
 
   @Option(
     name: [.long, .customLong("page")],
-    help: ArgumentHelp("The tab to start on: \(Tab.words)."), completion: .screen)
+    help: ArgumentHelp("The tab to start on: \(Tab.nameList)."), completion: .tab)
   var tab: String?
 
   // The options for the theme, ASCII drawing, the mouse and animation.
-  @OptionGroup var looks: DisplayOptions
+  @OptionGroup var displayOptions: DisplayOptions
   // The options for the history limit and autosave.
-  @OptionGroup var keeping: HistoryOptions
+  @OptionGroup var historyOptions: HistoryOptions
 
   func run() throws {
-    let preferences = try looks.preferences()
+    let preferences = try displayOptions.preferences()
     let tab = try self.tab.map(Tab.init(option:))
-    let limit = try keeping.limit()
+    let limit = try historyOptions.limit()
     // Record the file's state before reading it, so that a concurrent change is not overwritten by
     // `save`.
-    let files = OverwritableFiles([file].compactMap { $0 }.map(SessionFile.place))
-    let story = try openSession(limit, preferences)
-    let page = file.map(shellWord) ?? "1-normal-case"
+    let files = OverwritableFiles([file].compactMap { $0 }.map(SessionFile.absolutePath))
+    let opened = try openSession(limit, preferences)
+    let scenarioArgument = file.map(shellWord) ?? "1-normal-case"
     if !plain {
-      let plainly = "pbftscope --plain" + (file.map { " " + shellWord($0) } ?? "")
+      let plainCommand = "pbftscope --plain" + (file.map { " " + shellWord($0) } ?? "")
       try preferences.requireTerminal(
-        "`\(plainly)`, `pbftscope run \(page) --plain` or `pbftscope shot \(page)`")
+        "`\(plainCommand)`, `pbftscope run \(scenarioArgument) --plain` or `pbftscope shot \(scenarioArgument)`"
+      )
     }
-    var model = Model(history: story.history, lesson: story.lesson, theme: preferences.theme)
-    let folder = keeping.journal ? StateFolder() : nil
+    var model = Model(history: opened.history, lesson: opened.lesson, theme: preferences.theme)
+    let folder = historyOptions.journal ? StateFolder() : nil
     // By default, show the tour on the first start, unless a file or plain mode was requested.
     if tour ?? (!plain && file == nil && folder?.isFirstRun() == true) { model.toggleTour() }
     if let tab { model.start(on: tab) }
-    let journal = folder.map { Journal(of: model, from: story, in: $0) }
+    let journal = folder.map { Journal(of: model, from: opened, in: $0) }
     model.library.isAutosaved = folder != nil
-    if keeping.journal, folder == nil {
-      model.refuse("autosave is off because neither XDG_STATE_HOME nor HOME names a folder")
+    if historyOptions.journal, folder == nil {
+      model.showFileError("autosave is off because neither XDG_STATE_HOME nor HOME names a folder")
     }
-    model.show(report: story.report.lines)
+    model.show(report: opened.report.lines)
     var eventLoop = EventLoop(
-      model, on: story.page, journal: journal, limit: limit, opened: file,
-      ownFiles: story.isWhole && toLine == nil ? files : OverwritableFiles())
+      model, on: opened.scenario, journal: journal, limit: limit, launchFile: file,
+      overwritableFiles: opened.canResaveLosslessly && toLine == nil ? files : OverwritableFiles())
     if plain {
-      try eventLoop.runPlainMode(telling: preferences.problems)
+      try eventLoop.runPlainMode(reporting: preferences.problems)
     } else {
       try eventLoop.run(preferences)
     }
@@ -100,12 +101,12 @@ struct OpenCommand: ParsableCommand {
       if world != nil {
         throw fail("--world: \(file) sets up its own cluster; edit its `world` line instead")
       }
-      if !without.isEmpty { return try pageWithout(file, limit) }
+      if !without.isEmpty { return try openWithRulesDisabled(file, limit) }
       do throws(FileError) {
         return try SessionFile.load(file, limit: limit, toLine: toLine) {
           reader throws(SessionProblem) in
           try plain ? readAtOnce(&reader) : preferences.read(&reader, of: file)
-        } way: {
+        } partialLoadCommand: {
           "`pbftscope \(shellWord(file)) --to-line \($0)`"
         }
       } catch {
@@ -122,11 +123,11 @@ struct OpenCommand: ParsableCommand {
       }
     }
     try configuration.disableRules(without)
-    return try SessionFile.waitingRequest(configuration, limit)
+    return try SessionFile.newCluster(configuration, limit)
   }
 
   /// Opens a scenario with the rules named by `--without` disabled from the start.
-  private func pageWithout(_ file: String, _ limit: Int) throws -> SessionFile.Opened {
+  private func openWithRulesDisabled(_ file: String, _ limit: Int) throws -> SessionFile.Opened {
     var scenario = try readScenario(file)
     guard scenario.session == nil else {
       throw fail("--without: \(file) is a saved session, so its rules cannot be changed")

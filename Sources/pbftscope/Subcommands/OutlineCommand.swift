@@ -18,7 +18,7 @@ struct OutlineCommand: ParsableCommand {
       """)
 
   @Argument(
-    help: "A scenario file, or the name of a lesson.", completion: .page,
+    help: "A scenario file, or the name of a lesson.", completion: .scenario,
     transform: resolveScenarioPath)
   var lesson: String?
 
@@ -43,8 +43,10 @@ struct OutlineCommand: ParsableCommand {
 
   /// The index of the built-in lessons and exercises.
   static var course: CourseIndex {
-    func read(_ pages: [BuiltInScenario]) -> [(String, Scenario)] {
-      pages.compactMap { page in (try? Scenario(parsing: page.text)).map { (page.word, $0) } }
+    func read(_ builtIns: [BuiltInScenario]) -> [(String, Scenario)] {
+      builtIns.compactMap { builtIn in
+        (try? Scenario(parsing: builtIn.text)).map { (builtIn.qualifiedName, $0) }
+      }
     }
     return CourseIndex(
       lessons: read(BuiltInScenario.lessons), exercises: read(BuiltInScenario.exercises))

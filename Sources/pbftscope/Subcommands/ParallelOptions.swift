@@ -18,17 +18,17 @@ struct ParallelOptions: ParsableArguments {
 
   /// How many processors this process may use.
   static var processors: Int { ProcessInfo.processInfo.activeProcessorCount }
-  private static let mostJobs: Int = 1_000
+  private static let maxJobs: Int = 1_000
 
   func checked() throws -> (jobs: Int, shard: Shard) {
     let jobs: Int = jobs ?? Self.processors
-    guard (1...Self.mostJobs).contains(jobs) else {
-      throw fail("--jobs \(jobs): expected a number from 1 to \(Self.mostJobs)")
+    guard (1...Self.maxJobs).contains(jobs) else {
+      throw fail("--jobs \(jobs): expected a number from 1 to \(Self.maxJobs)")
     }
-    guard let shard else { return (jobs, .whole) }
+    guard let shard else { return (jobs, .wholeSearch) }
     guard let part = Shard(shard) else {
       throw fail(
-        "--shard \(shard): expected I/N with I from 1 to N, such as 2/4, and N up to \(Shard.mostParts)"
+        "--shard \(shard): expected I/N with I from 1 to N, such as 2/4, and N up to \(Shard.maxCount)"
       )
     }
     return (jobs, part)

@@ -23,7 +23,7 @@ struct QuizCommand: ParsableCommand {
 
   @Argument(
     help: "The scenario to ask about. Default: the built-in lessons.",
-    completion: .page, transform: resolveScenarioPath)
+    completion: .scenario, transform: resolveScenarioPath)
   var file: String?
 
   @Option(
@@ -70,16 +70,17 @@ struct QuizCommand: ParsableCommand {
     }
     if items.count < count { reportShortfall(items.count) }
     guard let export else { return try ask(items) }
-    let name = seedFrom.map { "for \($0.visible)" } ?? "seed \(seed)"
-    let sheet = QuizSheet(title: "Questions on PBFT, \(name)", items: items, hasKey: key)
+    let name = seedFrom.map { "for \($0.escapingControls)" } ?? "seed \(seed)"
+    let sheet = QuizSheet(title: "Questions on PBFT, \(name)", items: items, hasAnswerKey: key)
     try write(sheet, as: export)
   }
 
-  private func reportShortfall(_ found: Int) {
-    let questions: String = found == 1 ? "question" : "questions"
+  private func reportShortfall(_ foundCount: Int) {
+    let questions: String = foundCount == 1 ? "question" : "questions"
     let advice: String = kind.isEmpty ? "ask about another scenario" : "add kinds to --kind"
     StandardStreams.writeMessage(
-      "pbftscope: --count \(count): found only \(found) distinct \(questions); for more, \(advice)")
+      "pbftscope: --count \(count): found only \(foundCount) distinct \(questions); for more, \(advice)"
+    )
   }
 
   private func kinds() throws -> [QuizKind] {
@@ -95,30 +96,33 @@ struct QuizCommand: ParsableCommand {
 
   private func items(_ quiz: inout Quiz, _ seed: UInt64) throws -> [QuizItem] {
     if let file {
-      let history = try Self.played(try readScenario(file), file)
-      if let obstacle = Quiz.obstacle(in: history.world) { throw fail("\(file): \(obstacle)") }
+      let history = try Self.playedHistory(try readScenario(file), file)
+      if let reason = Quiz.unavailableReason(in: history.world) { throw fail("\(file): \(reason)") }
       return quiz.items(count, about: history)
     }
     let lessons = BuiltInScenario.lessons
     var histories: [String: History] = [:]
     var items: [QuizItem] = []
     // Draw from the lessons in turn, so that even a short quiz covers many topics.
-    var (turn, lastFind): (Int, Int) = (0, 0)
-    while items.count < count, turn < count * 4 || turn - lastFind < Quiz.patience {
+    var (turn, lastSuccessfulTurn): (Int, Int) = (0, 0)
+    while items.count < count,
+      turn < count * 4 || turn - lastSuccessfulTurn < Quiz.maxConsecutiveMisses
+    {
       defer { turn += 1 }
-      let page = lessons[(turn + Int(seed % 1_000)) % lessons.count]
-      let history = try histories[page.path] ?? Self.played(readScenario(page.path), page.path)
-      histories[page.path] = history
+      let lesson = lessons[(turn + Int(seed % 1_000)) % lessons.count]
+      let history =
+        try histories[lesson.path] ?? Self.playedHistory(readScenario(lesson.path), lesson.path)
+      histories[lesson.path] = history
       for item in quiz.items(1, about: history, patience: 0)
       where !items.contains(where: { $0.question.text == item.question.text }) {
         items.append(item)
-        lastFind = turn
+        lastSuccessfulTurn = turn
       }
     }
     return items
   }
 
-  private static func played(_ scenario: Scenario, _ path: String) throws -> History {
+  private static func playedHistory(_ scenario: Scenario, _ path: String) throws -> History {
     var scenario = scenario
     // Use ideal signatures: questions never show signatures, and real ones would take most of the
     // time.
@@ -142,13 +146,15 @@ struct QuizCommand: ParsableCommand {
     let files: [QuizSheet.File] = sheet.files(format)
     guard let output else { return try LineWriter.print(text: files[0].text.dropLast()) }
     if files.count > 1 {
-      if let there = try? FileManager.default.contentsOfDirectory(atPath: output), !there.isEmpty {
+      if let existingFiles = try? FileManager.default.contentsOfDirectory(atPath: output),
+        !existingFiles.isEmpty
+      {
         throw fail("\(output): this folder is not empty; expected a new one")
       }
       try makeFolder(output)
     }
     for file in files {
-      let target = try OutputFile(files.count == 1 ? output : inside(output, file.name))
+      let target = try OutputFile(files.count == 1 ? output : joinPath(output, file.name))
       target.write(file.text)
       try target.finishAndReport()
     }
@@ -156,23 +162,23 @@ struct QuizCommand: ParsableCommand {
 
   /// Asks each question, reads its answer from a line of stdin, and prints the score.
   private func ask(_ items: [QuizItem]) throws {
-    let isTyped = isatty(STDIN_FILENO) == 1
+    let isInteractive = isatty(STDIN_FILENO) == 1
     var output = LineWriter()
-    var (right, asked) = (0, 0)
+    var (correctCount, answeredCount) = (0, 0)
     let input: LineReader = LineReader(.standardInput())
     asking: for (number, item) in items.enumerated() {
       output.write("\(number + 1) of \(items.count): \(item.question.text)")
       for choice in item.question.listedChoices { output.write("  \(choice)") }
       while true {
         output.flush()
-        if isTyped { StandardStreams.send("answer> ", on: STDOUT_FILENO) }
+        if isInteractive { StandardStreams.send("answer> ", on: STDOUT_FILENO) }
         guard let line = try input.nextText() else { break asking }
         do throws(LanguageError) {
           let guess = try item.question.guess(
-            parsing: line, in: Vocabulary(), acceptsPlace: !isTyped)
-          asked += 1
+            parsing: line, in: Vocabulary(), acceptsPosition: !isInteractive)
+          answeredCount += 1
           let isRight = item.solution.isRight(guess)
-          if isRight { right += 1 }
+          if isRight { correctCount += 1 }
           let remark = item.solution.remark(on: guess).map { ": \($0)" } ?? ""
           output.write(isRight ? "right" : "wrong\(remark)")
           if !isRight { output.write("the answer is: \(item.answer)") }
@@ -184,7 +190,7 @@ struct QuizCommand: ParsableCommand {
       }
       output.write("")
     }
-    output.write("\(right) of \(asked) right")
+    output.write("\(correctCount) of \(answeredCount) right")
     try output.finish()
   }
 }

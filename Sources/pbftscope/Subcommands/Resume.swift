@@ -10,7 +10,7 @@ struct Resume: ParsableCommand {
     abstract: "Continue the last session, even if pbftscope crashed.",
     discussion: """
       Every session is autosaved to a journal file in $XDG_STATE_HOME/pbftscope or ~/.local/state/pbftscope. \
-      The last \(StateFolder.kept) journals are kept. Without a file, this command continues the newest session \
+      The last \(StateFolder.maxJournals) journals are kept. Without a file, this command continues the newest session \
       that is not already open.
 
       EXAMPLE:
@@ -27,13 +27,13 @@ struct Resume: ParsableCommand {
 
   @Option(
     help: "The maximum number of steps in the history, including alternatives that you tried.")
-  var historyLimit = History.ordinaryLimit
+  var historyLimit = History.defaultLimit
 
   @Flag(help: "Read commands and print plain text, for screen readers, dumb terminals and pipes.")
   var plain = false
 
   // The options for the theme, ASCII drawing, the mouse and animation.
-  @OptionGroup var looks: DisplayOptions
+  @OptionGroup var displayOptions: DisplayOptions
 
   func run() throws {
     guard let folder = StateFolder() else {
@@ -49,15 +49,15 @@ struct Resume: ParsableCommand {
       }
       return
     }
-    let preferences = try looks.preferences()
+    let preferences = try displayOptions.preferences()
     let limit = try checkedLimit(historyLimit)
     do {
-      let (journal, recovery) = try recovered(folder, limit, preferences)
-      guard let session = recovery.opened.session else { throw nothingToGoOnWith(journal.path) }
+      let (journal, recovery) = try recover(folder, limit, preferences)
+      guard let session = recovery.opened.session else { throw noSessionError(journal.path) }
       if !plain {
-        let plainly = "pbftscope resume --plain" + (file.map { " " + shellWord($0) } ?? "")
+        let plainCommand = "pbftscope resume --plain" + (file.map { " " + shellWord($0) } ?? "")
         try preferences.requireTerminal(
-          "`\(plainly)` or `pbftscope run \(shellWord(journal.path)) --plain`")
+          "`\(plainCommand)` or `pbftscope run \(shellWord(journal.path)) --plain`")
       }
       let opened = recovery.opened
       var model = Model(history: opened.history, lesson: opened.lesson, theme: preferences.theme)
@@ -65,7 +65,7 @@ struct Resume: ParsableCommand {
       folder.prune()
       let writer: Journal
       if recovery.isAppendable {
-        writer = Journal(of: model, on: opened.page, continuing: session, in: journal, folder)
+        writer = Journal(of: model, on: opened.scenario, continuing: session, in: journal, folder)
         model.show(report: recovery.warnings)
       } else {
         writer = Journal(of: model, from: opened, in: folder)
@@ -73,28 +73,28 @@ struct Resume: ParsableCommand {
           report: recovery.warnings + ["the file is unchanged, and new steps go into a new journal"]
         )
       }
-      var eventLoop = EventLoop(model, on: opened.page, journal: writer, limit: limit)
+      var eventLoop = EventLoop(model, on: opened.scenario, journal: writer, limit: limit)
       if plain {
-        try eventLoop.runPlainMode(telling: preferences.problems)
+        try eventLoop.runPlainMode(reporting: preferences.problems)
       } else {
         try eventLoop.run(preferences)
       }
-    } catch let parseError as FileError {
-      throw fail(parseError.line)
+    } catch let fileError as FileError {
+      throw fail(fileError.line)
     }
   }
 
-  private func nothingToGoOnWith(_ path: String) -> FileError {
+  private func noSessionError(_ path: String) -> FileError {
     FileError(
       "\(path): this file holds no session to resume; open it with `pbftscope \(shellWord(path))`")
   }
 
   /// Opens and replays the journal to resume; if the newest journal fails, the error suggests an
   /// older one.
-  private func recovered(
+  private func recover(
     _ folder: StateFolder, _ limit: Int, _ preferences: ResolvedPreferences
   ) throws(FileError) -> (JournalFile, RecoveredSession) {
-    let journal = try chosen(folder)
+    let journal = try openJournal(folder)
     do throws(FileError) {
       let recovery = try RecoveredSession(of: journal, limit: limit) {
         reader throws(SessionProblem) in
@@ -104,25 +104,27 @@ struct Resume: ParsableCommand {
     } catch {
       guard file == nil else { throw error }
       // Suggest an older journal only after checking that it loads.
-      let before = folder.entries.drop { $0.path != journal.path }.dropFirst().first { entry in
+      let olderEntry = folder.entries.drop { $0.path != journal.path }.dropFirst().first { entry in
         guard let older = try? JournalFile(appendingTo: entry.path) else { return false }
         return (try? RecoveredSession(of: older, limit: limit))?.opened.session != nil
       }
-      let offer =
-        before.map { "resume the previous session with `pbftscope resume \(shellWord($0.path))`" }
+      let suggestion =
+        olderEntry.map {
+          "resume the previous session with `pbftscope resume \(shellWord($0.path))`"
+        }
         ?? "there is no other session to resume in \(folder.path)"
-      throw FileError("\(error.line); \(offer)")
+      throw FileError("\(error.line); \(suggestion)")
     }
   }
 
   /// Opens and locks the journal to resume: the named file, or else the newest usable journal.
-  private func chosen(_ folder: StateFolder) throws(FileError) -> JournalFile {
+  private func openJournal(_ folder: StateFolder) throws(FileError) -> JournalFile {
     if let file {
-      let journal = try JournalFile(appendingTo: SessionFile.place(of: file))
+      let journal = try JournalFile(appendingTo: SessionFile.absolutePath(of: file))
       if let kind = FileKind(at: journal.path) {
-        throw kind.misplaced(file, expected: "a session from `pbftscope resume --list`")
+        throw kind.wrongKindError(file, expected: "a session from `pbftscope resume --list`")
       }
-      guard try RecoveredSession.hasSession(journal) else { throw nothingToGoOnWith(file) }
+      guard try RecoveredSession.hasSession(journal) else { throw noSessionError(file) }
       return journal
     }
     for entry in folder.entries {
@@ -134,7 +136,7 @@ struct Resume: ParsableCommand {
       }
     }
     throw FileError(
-      folder.entries.contains { JournalFile.isHeld($0.path) }
+      folder.entries.contains { JournalFile.isLocked($0.path) }
         ? "there is nothing to resume: every session in \(folder.path) is open in a running program"
         : "there is nothing to resume in \(folder.path)")
   }

@@ -21,7 +21,7 @@ struct Run: ParsableCommand {
       """)
 
   @Argument(
-    help: "Scenario files, or the names of demos.", completion: .page,
+    help: "Scenario files, or the names of demos.", completion: .scenario,
     transform: resolveScenarioPath)
   var files: [String]
 
@@ -51,7 +51,7 @@ struct Run: ParsableCommand {
     help:
       "The maximum number of steps in the history. A history is kept only if the scenario steps back."
   )
-  var historyLimit = History.ordinaryLimit
+  var historyLimit = History.defaultLimit
 
   func run() throws {
     let limit = try checkedLimit(historyLimit)
@@ -77,85 +77,87 @@ struct Run: ParsableCommand {
     let traceFile = try trace.map { try OutputFile($0, sparing: [file]) }
     // If the trace goes to stdout, print all other output to stderr.
     var output = LineWriter(traceFile?.isStandardOutput == true ? STDERR_FILENO : STDOUT_FILENO)
-    var player = ScenarioPlayer(scenario, withRules: withRules, limit: limit, keepingPast: false)
+    var player = ScenarioPlayer(scenario, isControlRun: withRules, limit: limit, keepingPast: false)
     let configuration = player.history.world.configuration
     traceFile?.write(
-      Trace.header(configuration.playing(tracedProtocol), program: PBFTScope.version) + "\n")
+      Trace.header(configuration.adapted(to: tracedProtocol), program: PBFTScope.version) + "\n")
     // A trace holds one timeline. If the scenario goes back in time, its final branch is traced
     // after the run.
-    let tracesAtOnce = !scenario.needsHistory
-    var letters = DigestLabeller(configuration)
-    var commented = 0
+    let tracesWhileRunning = !scenario.needsHistory
+    var labeller = DigestLabeller(configuration)
+    var lastCommentedLine = 0
     let result = Result {
       try player.play { line, traceEvents in
-        if plain, line.number != commented, let text = Self.comment(line.statement) {
+        if plain, line.number != lastCommentedLine, let text = Self.comment(line.statement) {
           output.write("# \(text)")
         }
-        commented = line.number
-        if plain { letters.assignLetters(in: traceEvents) }
+        lastCommentedLine = line.number
+        if plain { labeller.assignLabels(in: traceEvents) }
         for traceEvent in traceEvents {
-          if tracesAtOnce { traceFile?.write(Trace.line(traceEvent) + "\n") }
+          if tracesWhileRunning { traceFile?.write(Trace.line(traceEvent) + "\n") }
           guard plain else { continue }
-          letters.note(traceEvent)
-          output.write(letters.formatter.plain(traceEvent))
+          labeller.trackMembership(traceEvent)
+          output.write(labeller.formatter.plain(traceEvent))
         }
       }
     }
     // A scenario with an error gets no trace. A failure to write the trace is thrown only after the
     // results are printed.
-    let traced = Result {
+    let traceResult = Result {
       guard let traceFile, case .success = result else { return }
-      if !tracesAtOnce {
-        var retelling = Replay(try history(of: tracedProtocol, beside: player.history))
-        while let traceEvent = retelling.next() { traceFile.write(Trace.line(traceEvent) + "\n") }
+      if !tracesWhileRunning {
+        var replay = Replay(try history(of: tracedProtocol, beside: player.history))
+        while let traceEvent = replay.next() { traceFile.write(Trace.line(traceEvent) + "\n") }
       }
       try traceFile.finishAndReport()
     }
     for skipped in player.skipped {
       output.write(
-        StandardStreams.readable(
+        StandardStreams.abbreviated(
           "\(file): line \(skipped.line): `\(skipped.text)` skipped: \(skipped.failure ?? "")"))
     }
     for outcome in player.outcomes where !outcome.passed {
       output.write(
-        StandardStreams.readable(
+        StandardStreams.abbreviated(
           "\(file): line \(outcome.line): `\(outcome.text)` failed: \(outcome.failure ?? "")"))
-      for reason in outcome.reasons { output.write("  " + StandardStreams.readable(reason)) }
+      for reason in outcome.reasons { output.write("  " + StandardStreams.abbreviated(reason)) }
     }
-    for line in player.report.lines { output.write(StandardStreams.readable("\(file): \(line)")) }
+    for line in player.report.lines {
+      output.write(StandardStreams.abbreviated("\(file): \(line)"))
+    }
     if !player.passed || (try? result.get()) == nil {
       for line in player.upgradeAdvice() {
-        output.write(StandardStreams.readable("\(file): \(line)"))
+        output.write(StandardStreams.abbreviated("\(file): \(line)"))
       }
     }
     if case .success = result {
-      let held = player.outcomes.count(where: \.passed)
+      let passedCount = player.outcomes.count(where: \.passed)
       if withRules, player.outcomes.isEmpty {
         output.write("\(file): the scenario has no `control` lines to check")
       }
       output.write(
-        "\(scenario.title ?? file)\(withRules ? ", with every rule" : ""): \(held) of \(player.outcomes.count) expectations held, "
+        "\(scenario.title ?? file)\(withRules ? ", with every rule" : ""): \(passedCount) of \(player.outcomes.count) expectations held, "
           + "\(player.history.step) steps, \(EventFormatter.seconds(player.history.world.now))")
     }
     try output.finish()
     if case .failure(let error) = result { throw fail("\(file): \(error)") }
-    try traced.get()
+    try traceResult.get()
     guard player.passed else { throw ExitCode(1) }
   }
 
   private func protocolToTrace(in scenario: Scenario, _ file: String) throws -> ReplicationProtocol
   {
-    let all: [ReplicationProtocol] =
+    let protocols: [ReplicationProtocol] =
       [scenario.configuration.settings.protocol] + scenario.otherProtocols
-    let names: String = all.map(\.rawValue).joined(separator: ", ")
+    let names: String = protocols.map(\.rawValue).joined(separator: ", ")
     guard let traceProtocol else {
-      if trace != nil, all.count > 1 {
+      if trace != nil, protocols.count > 1 {
         StandardStreams.writeMessage(
-          "pbftscope: tracing \(all[0].rawValue); --trace-protocol selects one of \(names)")
+          "pbftscope: tracing \(protocols[0].rawValue); --trace-protocol selects one of \(names)")
       }
-      return all[0]
+      return protocols[0]
     }
-    guard let chosen = all.first(where: { $0.rawValue == traceProtocol.lowercased() }) else {
+    guard let chosen = protocols.first(where: { $0.rawValue == traceProtocol.lowercased() }) else {
       throw fail("--trace-protocol \(traceProtocol): \(file) runs only \(names)")
     }
     return chosen
@@ -174,9 +176,9 @@ struct Run: ParsableCommand {
         "--trace-protocol: \(traced.name) exceeds \(mirror.history.limit) steps; "
           + "run it alone, with `world protocol=\(traced.rawValue)`")
     }
-    for skipped in mirror.foreign {
+    for skipped in mirror.inapplicableCommands {
       StandardStreams.writeMessage(
-        "pbftscope: \(traced.name) skips `\(skipped.command.text)`: \(skipped.refusal.reason)")
+        "pbftscope: \(traced.name) skips `\(skipped.command.text)`: \(skipped.error.reason)")
     }
     return mirror.history
   }

@@ -9,17 +9,17 @@ internal import Screens
 extension CompletionKind {
   /// Completes demo names and file paths; with an empty prefix, the only demos offered are the
   /// lessons.
-  static var page: CompletionKind {
+  static var scenario: CompletionKind {
     .custom { _, _, typed in
       let demos = BuiltInScenario.all.filter {
-        $0.word.hasPrefix(typed) && !(typed.isEmpty && $0.kind != .lesson)
+        $0.qualifiedName.hasPrefix(typed) && !(typed.isEmpty && $0.kind != .lesson)
       }
-      return demos.map(\.word) + files(typed)
+      return demos.map(\.qualifiedName) + files(typed)
     }
   }
 
   static var theme: CompletionKind { .list(Themes.all.map(\.name)) }
-  static var screen: CompletionKind { .list(Tab.allCases.map(\.typedTitle)) }
+  static var tab: CompletionKind { .list(Tab.allCases.map(\.typedTitle)) }
   static var rule: CompletionKind { .list(Rule.allCases.map(\.name)) }
 
   /// Returns the paths that start with the typed text; hidden files are included only after a
@@ -28,11 +28,11 @@ extension CompletionKind {
     let folder = typed.lastIndex(of: "/").map { String(typed[...$0]) } ?? ""
     let names =
       (try? FileManager.default.contentsOfDirectory(atPath: folder.isEmpty ? "." : folder)) ?? []
-    let begin = typed.dropFirst(folder.count)
+    let namePrefix = typed.dropFirst(folder.count)
     return names.sorted().compactMap { name in
       // Do not offer names that contain terminal control characters.
-      guard name.hasPrefix(begin), !name.hasPrefix(".") || begin.hasPrefix("."),
-        name == name.visible
+      guard name.hasPrefix(namePrefix), !name.hasPrefix(".") || namePrefix.hasPrefix("."),
+        name == name.escapingControls
       else { return nil }
       // Bash appends the slash itself.
       return folder + name

@@ -18,7 +18,8 @@ struct Shot: ParsableCommand {
       """)
 
   @Argument(
-    help: "A scenario file, the name or number of a demo, or a saved session.", completion: .page,
+    help: "A scenario file, the name or number of a demo, or a saved session.",
+    completion: .scenario,
     transform: resolveScenarioPath)
   var file: String
 
@@ -33,8 +34,8 @@ struct Shot: ParsableCommand {
 
   @Option(
     name: [.long, .customLong("page")],
-    help: ArgumentHelp("The tab to draw: \(Tab.words). Default: the tab that the lesson shows."),
-    completion: .screen)
+    help: ArgumentHelp("The tab to draw: \(Tab.nameList). Default: the tab that the lesson shows."),
+    completion: .tab)
   var tab: String?
 
   @Option(help: "dark, light, high-contrast or mono.", completion: .theme)
@@ -53,14 +54,14 @@ struct Shot: ParsableCommand {
   var output: String?
 
   @Option(help: "The format for stdout and pipes: svg or txt.")
-  var format: PictureFile.Format?
+  var format: ScreenshotFile.Format?
 
   func run() throws {
     let format = try makeFormat()
     guard let size = Size(ofScreen: size) else {
       throw fail("--size \(size): \(Size.screenAdvice)")
     }
-    let chosen = try tab.map(Tab.init(option:))
+    let chosenTab = try tab.map(Tab.init(option:))
     guard let theme = Themes.named(theme) else {
       throw fail(
         "--theme \(theme): there is no such theme; the themes are "
@@ -71,19 +72,19 @@ struct Shot: ParsableCommand {
     let target = try output.map { try OutputFile($0, sparing: [file]) }
     var model = try makeModel(theme)
     try goTo(&model)
-    model.show(chosen ?? model.tab, at: size)
+    model.show(chosenTab ?? model.tab, at: size)
     for key in keys { _ = model.update(.key(key)) }
-    model.lookUpAll()
-    let text = PictureFile.text(of: model, size, format)
+    model.finishHistoryScans()
+    let text = ScreenshotFile.text(of: model, size, format)
     guard let target else { return try LineWriter.print(text: text.dropLast()) }
     target.write(text)
     try target.finishAndReport()
   }
 
-  private func makeFormat() throws -> PictureFile.Format {
+  private func makeFormat() throws -> ScreenshotFile.Format {
     if let format { return format }
     guard let output else { return .txt }
-    guard let format = PictureFile.Format(path: output) else {
+    guard let format = ScreenshotFile.Format(path: output) else {
       throw fail(
         "--output \(output): expected a name that ends in .svg or .txt, or --format svg or txt")
     }
@@ -93,17 +94,18 @@ struct Shot: ParsableCommand {
   private func makeKeys() throws -> [Key] {
     try keys.split(separator: " ").map { word in
       if word.count == 1, let character = word.first { return .character(character) }
-      let named = Self.named.first { $0.name == word.lowercased() }?.key
-      guard let key = named ?? Key(word: String(word)) else {
+      let namedKey = Self.namedKeys.first { $0.name == word.lowercased() }?.key
+      guard let key = namedKey ?? Key(word: String(word)) else {
         throw fail(
           "--keys: there is no key \"\(word)\"; expected single characters, or "
-            + Self.named.map(\.name).joined(separator: ", ") + ", or names such as F5 and Ctrl-L")
+            + Self.namedKeys.map(\.name).joined(separator: ", ")
+            + ", or names such as F5 and Ctrl-L")
       }
       return key
     }
   }
 
-  private static let named: [(name: String, key: Key)] = [
+  private static let namedKeys: [(name: String, key: Key)] = [
     ("up", .up), ("down", .down), ("left", .left), ("right", .right), ("home", .home),
     ("end", .end), ("pgup", .pageUp), ("pgdn", .pageDown), ("enter", .enter), ("esc", .escape),
     ("tab", .tab), ("space", .character(" ")), ("backspace", .backspace), ("bksp", .backspace),
@@ -113,7 +115,7 @@ struct Shot: ParsableCommand {
   /// Loads the file, and plays it to `--stop`; without that option, a scenario is played to its
   /// end.
   private func makeModel(_ theme: Theme) throws -> Model {
-    let opened = try SessionFile.whole(file)
+    let opened = try SessionFile.loadOrExit(file)
     for line in opened.report.lines { StandardStreams.writeMessage("pbftscope: \(file): \(line)") }
     var model = Model(
       history: opened.history, lesson: opened.lesson, theme: theme,
@@ -121,7 +123,7 @@ struct Shot: ParsableCommand {
     model.library.demos = findDemos(beside: file)
     model.openFile = demoPath(of: file, among: model.library.demos)
     if let stop {
-      let total = opened.lesson?.total ?? 0
+      let total = opened.lesson?.stopCount ?? 0
       guard (1...max(total, 1)).contains(stop), total > 0 else {
         let stops = total == 0 ? "no stops" : total == 1 ? "one stop" : "stops 1 to \(total)"
         throw fail("--stop \(stop): \(file) has \(stops)")
@@ -146,9 +148,9 @@ struct Shot: ParsableCommand {
 extension Tab {
   /// The tab that `--tab` names.
   init(option word: String) throws {
-    guard let page = Tab(word: word) else {
-      throw fail("--tab \(word): there is no such tab; the tabs are \(Tab.words)")
+    guard let tab = Tab(word: word) else {
+      throw fail("--tab \(word): there is no such tab; the tabs are \(Tab.nameList)")
     }
-    self = page
+    self = tab
   }
 }

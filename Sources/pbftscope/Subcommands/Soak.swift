@@ -20,7 +20,7 @@ struct Soak: ParsableCommand {
       The reduction has the same time limit as the search.
 
       A simulation counts as abandoned, not failed, if it is still running when the time is up, or if it takes more than \
-      \(Trial.mostSteps) steps (\(Trial.mostMixedSteps) with --mixed).
+      \(Trial.maxSteps) steps (\(Trial.maxMixedSteps) with --mixed).
 
       The exit code is 0 if all invariants held and all requests were executed, 1 if not, and 2 for an invalid \
       argument.
@@ -71,46 +71,50 @@ struct Soak: ParsableCommand {
       throw fail("--simulations \(simulations): expected a number from 1")
     }
     let (jobs, shard): (Int, Shard) = try parallel.checked()
-    guard let known = ReplicationProtocol(rawValue: protocolName.lowercased()) else {
+    guard let replicationProtocol = ReplicationProtocol(rawValue: protocolName.lowercased()) else {
       throw fail("--protocol \(protocolName): expected pbft, vr or paxos")
     }
-    if members, !known.hasReconfiguration {
-      throw fail("--members: \(known.name) has no reconfiguration here; leave this flag out")
+    if members, !replicationProtocol.hasReconfiguration {
+      throw fail(
+        "--members: \(replicationProtocol.name) has no reconfiguration here; leave this flag out")
     }
-    if mixed, known.toleratesOnlyCrashes || members {
+    if mixed, replicationProtocol.toleratesOnlyCrashes || members {
       throw fail(
         members
           ? "--mixed includes reconfiguration; leave --members out"
           : "--mixed combines features that only PBFT has; leave it or --protocol out")
     }
-    var configuration = Configuration(settings: Settings(of: known))
+    var configuration = Configuration(settings: Settings(of: replicationProtocol))
     try configuration.disableRules(without)
     let rulesOff = configuration.settings.rulesOff
     let start = ContinuousClock.now
-    var campaign = Campaign(of: known, rulesOff: rulesOff, changingMembers: members, mixed: mixed)
+    var campaign = Campaign(
+      of: replicationProtocol, rulesOff: rulesOff, changingMembers: members, mixed: mixed)
     var progress: ProgressLine = ProgressLine()
     campaign.search(from: seed, count: simulations ?? .max, shard: shard, jobs: jobs) { campaign in
-      let (elapsed, tally): (Double, WalkStatistics) = (Bench.seconds(since: start), campaign.tally)
+      let (elapsed, tally): (Double, WalkStatistics) = (
+        Bench.seconds(since: start), campaign.statistics
+      )
       progress.show(
-        "\(Int(elapsed)) of \(seconds) s: \(tally.worlds) simulations, \(tally.steps) steps",
+        "\(Int(elapsed)) of \(seconds) s: \(tally.runCount) simulations, \(tally.steps) steps",
         atSecond: Int(elapsed))
       return elapsed >= Double(seconds)
     }
     progress.clear()
     var report: SoakReport = SoakReport(
       campaign, firstSeed: seed, shard: shard, seconds: Bench.seconds(since: start),
-      rulesOff: configuration.settings.takenAway)
+      rulesOff: configuration.settings.rulesDisabledByUser)
     var output: LineWriter = LineWriter()
     if !parallel.json { for line in report.statistics { output.write(line) } }
     var problem: (any Error)?
     if let failure = campaign.failure {
       progress.show("a simulation failed; reducing it to a short scenario")
-      let found: ContinuousClock.Instant = ContinuousClock.now
+      let minimisingStart: ContinuousClock.Instant = ContinuousClock.now
       let shortest: WalkOutcome = Minimiser.minimised(failure) {
-        Bench.seconds(since: found) >= Double(seconds)
+        Bench.seconds(since: minimisingStart) >= Double(seconds)
       }
       progress.clear()
-      report.shortest = shortest
+      report.minimisedFailure = shortest
       // Save first but defer any error, so that saving the scenario and printing the report cannot
       // prevent each other.
       do { report.path = print ? nil : try save(shortest) } catch { problem = error }
@@ -119,7 +123,7 @@ struct Soak: ParsableCommand {
       output.write(report.json.text)
     } else {
       for line in report.failureLines { output.write(line) }
-      if print, let shortest = report.shortest {
+      if print, let shortest = report.minimisedFailure {
         output.write(lines: String(shortest.scenario.text.dropLast()))
       }
     }

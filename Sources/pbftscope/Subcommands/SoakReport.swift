@@ -13,12 +13,12 @@ struct SoakReport {
   private let seconds: Double
   private let rulesOff: [Rule]
   /// The failure after it was minimised.
-  var shortest: WalkOutcome?
+  var minimisedFailure: WalkOutcome?
   /// The path of the file in which the minimised failure was saved.
   var path: String?
 
   init(_ campaign: Campaign, firstSeed: UInt64, shard: Shard, seconds: Double, rulesOff: [Rule]) {
-    (tally, failure) = (campaign.tally, campaign.failure)
+    (tally, failure) = (campaign.statistics, campaign.failure)
     (self.firstSeed, self.shard, self.seconds, self.rulesOff) = (
       firstSeed, shard, seconds, rulesOff
     )
@@ -31,50 +31,50 @@ struct SoakReport {
       figures.append(("without", rulesOff.map(\.name).joined(separator: ", ")))
     }
     figures += [
-      ("simulations", "\(tally.worlds)"), ("steps", "\(tally.steps)"),
+      ("simulations", "\(tally.runCount)"), ("steps", "\(tally.steps)"),
       ("deliveries", "\(tally.deliveries)"), ("executions", "\(tally.executions)"),
       ("views entered", "\(tally.viewsEntered), the highest \(tally.highestView)"),
-      ("violations", "\(tally.violations)"), ("liveness failures", "\(tally.unsettled)"),
+      ("violations", "\(tally.violations)"), ("liveness failures", "\(tally.livenessFailures)"),
     ]
     figures += [
-      ("replica behind after an unnoticed loss", "\(tally.apartByLoss)"),
-      ("replica behind, alone in a view change", "\(tally.apartAlone)"),
+      ("replica behind after an unnoticed loss", "\(tally.divergedByLoss)"),
+      ("replica behind, alone in a view change", "\(tally.divergedByLoneViewChange)"),
     ]
-    if tally.givenUp > 0 { figures.append(("abandoned", "\(tally.givenUp)")) }
-    let refusals = tally.refusals
+    if tally.abandonedRuns > 0 { figures.append(("abandoned", "\(tally.abandonedRuns)")) }
+    let rejections = tally.rejections
     figures.append(
-      ("rejections", "\(refusals.reduce(0) { $0 + $1.count }) by \(refusals.count) rules"))
-    figures += refusals.map { ("  \($0.rule.name)", "\($0.count)") }
+      ("rejections", "\(rejections.reduce(0) { $0 + $1.count }) by \(rejections.count) rules"))
+    figures += rejections.map { ("  \($0.rule.name)", "\($0.count)") }
     let width: Int = (figures.map(\.0.count).max() ?? 0) + 2
-    let part: String = shard == .whole ? "" : ", shard \(shard)"
-    return ["soak: \(Bench.rounded(seconds)) s, first seed \(firstSeed)\(part)"]
+    let shardSuffix: String = shard == .wholeSearch ? "" : ", shard \(shard)"
+    return ["soak: \(Bench.rounded(seconds)) s, first seed \(firstSeed)\(shardSuffix)"]
       + figures.map { $0.padded(width) + $1 }
   }
 
   /// The lines that describe the failure and name its saved scenario; empty if no simulation
   /// failed.
   var failureLines: [String] {
-    guard let failure, let shortest else { return [] }
+    guard let failure, let minimisedFailure else { return [] }
     let size: String =
-      "\(shortest.commands.count) of \(failure.commands.count) commands reproduce the failure"
-    return (shortest.complaints + [size]).map { "seed \(failure.seed): \($0)" }
+      "\(minimisedFailure.commands.count) of \(failure.commands.count) commands reproduce the failure"
+    return (minimisedFailure.problemDescriptions + [size]).map { "seed \(failure.seed): \($0)" }
       + (path.map { ["saved the scenario as \($0); open it with: pbftscope \($0)"] } ?? [])
   }
 
   var json: JSON {
-    let found: JSON? = shortest.map { shortest in
+    let failureJSON: JSON? = minimisedFailure.map { shortest in
       .object([
         ("seed", .string("\(shortest.seed)")),
-        ("problems", .array(shortest.complaints.map(JSON.string))),
+        ("problems", .array(shortest.problemDescriptions.map(JSON.string))),
         ("file", path.map(JSON.string) ?? .null), ("scenario", .string(shortest.scenario.text)),
       ])
     }
     return .object([
       ("seed", .string("\(firstSeed)")), ("shard", .string(shard.description)),
       ("without", .array(rulesOff.map { .string($0.name) })),
-      ("simulations", .number(tally.worlds)), ("steps", .number(tally.steps)),
-      ("abandoned", .number(tally.givenUp)), ("milliseconds", .number(Int(seconds * 1_000))),
-      ("failure", found ?? .null),
+      ("simulations", .number(tally.runCount)), ("steps", .number(tally.steps)),
+      ("abandoned", .number(tally.abandonedRuns)), ("milliseconds", .number(Int(seconds * 1_000))),
+      ("failure", failureJSON ?? .null),
     ])
   }
 }

@@ -6,17 +6,17 @@ internal import Simulation
 
 extension WalkOutcome {
   /// One sentence for each violation, and one for a stall.
-  var complaints: [String] {
+  var problemDescriptions: [String] {
     let formatter: EventFormatter = violatingWorld?.formatter ?? EventFormatter()
-    return violations.map { formatter.sentence($0) } + [unsettled].compactMap { $0 }
+    return violations.map { formatter.sentence($0) } + [livenessFailure].compactMap { $0 }
   }
 
   /// The run as a scenario, whose final `expect` line fails if the run failed.
   var scenario: Scenario {
     let result: String =
       violations.first.map { "violates \($0.invariant.name)" }
-      ?? (unsettled == nil ? "passes" : "stalls after the faults stop")
-    var statements: [Scenario.Statement] = complaints.map { .say($0) }
+      ?? (livenessFailure == nil ? "passes" : "stalls after the faults stop")
+    var statements: [Scenario.Statement] = problemDescriptions.map { .say($0) }
     statements += commands.map { .command($0) }
     statements.append(.expect(expectation))
     return Scenario(

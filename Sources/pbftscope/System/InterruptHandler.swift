@@ -15,27 +15,27 @@ enum InterruptHandler {
   }
 
   /// Runs `body` with Ctrl-C blocked, so that `body` can poll `isPending()` and stop early.
-  static func wait<Result>(during body: () -> Result) -> Result {
-    var (ours, before) = (signals, sigset_t())
-    pthread_sigmask(SIG_BLOCK, &ours, &before)
+  static func blockingInterrupt<Result>(during body: () -> Result) -> Result {
+    var (blocked, previousMask) = (signals, sigset_t())
+    pthread_sigmask(SIG_BLOCK, &blocked, &previousMask)
     defer {
       // Consume a pending Ctrl-C, so that it does not end the program once it is unblocked.
       var number: Int32 = 0
-      if isWaiting() { sigwait(&ours, &number) }
-      pthread_sigmask(SIG_SETMASK, &before, nil)
+      if isPending() { sigwait(&blocked, &number) }
+      pthread_sigmask(SIG_SETMASK, &previousMask, nil)
     }
     return body()
   }
 
   /// Whether the user has typed Ctrl-C since the work began.
-  @Sendable static func isWaiting() -> Bool {
+  @Sendable static func isPending() -> Bool {
     var signals = sigset_t()
     return sigpending(&signals) == 0 && sigismember(&signals, SIGINT) == 1
   }
 
   /// Reads a session to its end; returns false if the user cancels with Ctrl-C.
   static func read(_ reader: inout SessionReader) throws(SessionProblem) -> Bool {
-    while !(try reader.proceed(for: 1_000)) { if isWaiting() { return false } }
+    while !(try reader.proceed(for: 1_000)) { if isPending() { return false } }
     return true
   }
 }

@@ -33,12 +33,12 @@ struct ProcessLauncher {
     _ actions: UnsafePointer<FileActions>? = nil,
     _ attributes: UnsafePointer<Attributes>? = nil
   ) -> pid_t? {
-    let words = (["pbftscope"] + arguments).map { strdup($0) } + [nil]
-    let settings = environment.sorted { $0.key < $1.key }.map { strdup("\($0.key)=\($0.value)") }
-    defer { (words + settings).forEach { free($0) } }
+    let argv = (["pbftscope"] + arguments).map { strdup($0) } + [nil]
+    let envp = environment.sorted { $0.key < $1.key }.map { strdup("\($0.key)=\($0.value)") }
+    defer { (argv + envp).forEach { free($0) } }
     var process = pid_t()
     let hasStarted =
-      posix_spawn(&process, program, actions, attributes, words, settings + [nil]) == 0
+      posix_spawn(&process, program, actions, attributes, argv, envp + [nil]) == 0
     return hasStarted ? process : nil
   }
 }

@@ -21,7 +21,7 @@ internal import Platform
       let master = open("/dev/ptmx", O_RDWR | O_NOCTTY | O_CLOEXEC)
       var (number, isLocked) = (UInt32(0), Int32(0))
       guard master >= 0, ioctl(master, Kernel.unlock, &isLocked) == 0,
-        ioctl(master, Kernel.number, &number) == 0
+        ioctl(master, Kernel.getTerminalNumber, &number) == 0
       else { return nil }
       let name = "/dev/pts/\(number)"
       var size = winsize(ws_row: rows, ws_col: columns, ws_xpixel: 0, ws_ypixel: 0)
@@ -38,10 +38,10 @@ internal import Platform
       defer { posix_spawnattr_destroy(&attributes) }
       // Restore the default handling of these signals in the child, even if this process ignores
       // them (`nohup`, `&` in a script).
-      var heard = sigset_t()
-      sigemptyset(&heard)
-      for signal in [SIGINT, SIGQUIT, SIGHUP, SIGTERM] { sigaddset(&heard, signal) }
-      posix_spawnattr_setsigdefault(&attributes, &heard)
+      var signalsToReset = sigset_t()
+      sigemptyset(&signalsToReset)
+      for signal in [SIGINT, SIGQUIT, SIGHUP, SIGTERM] { sigaddset(&signalsToReset, signal) }
+      posix_spawnattr_setsigdefault(&attributes, &signalsToReset)
       posix_spawnattr_setflags(&attributes, Kernel.newSession | Kernel.defaultSignals)
       var environment = ProcessInfo.processInfo.environment
       environment["TERM"] = "xterm-256color"
@@ -50,8 +50,8 @@ internal import Platform
       environment["XDG_STATE_HOME"] = state
       environment["XDG_CONFIG_HOME"] = state
       environment.merge(changes) { $1 }
-      let spawning = ProcessLauncher(arguments, of: program, environment: environment)
-      guard let process = spawning.start(&actions, &attributes) else {
+      let launcher = ProcessLauncher(arguments, of: program, environment: environment)
+      guard let process = launcher.start(&actions, &attributes) else {
         close(master)
         return nil
       }
@@ -63,7 +63,7 @@ internal import Platform
     /// POSIX_SPAWN_SETSIGDEF.
     private enum Kernel {
       static let unlock: UInt = 0x4004_5431
-      static let number: UInt = 0x8004_5430
+      static let getTerminalNumber: UInt = 0x8004_5430
       static let newSession: Int16 = 0x80
       static let defaultSignals: Int16 = 0x04
     }
@@ -82,10 +82,10 @@ internal import Platform
       var tail: [UInt8] = []
       var piece = [UInt8](repeating: 0, count: 1 << 16)
       while true {
-        let left = limit - begin.duration(to: .now)
-        guard left > .zero else { return false }
+        let remaining = limit - begin.duration(to: .now)
+        guard remaining > .zero else { return false }
         var poll = pollfd(fd: master, events: Int16(POLLIN), revents: 0)
-        let milliseconds = left / .milliseconds(1)
+        let milliseconds = remaining / .milliseconds(1)
         guard Platform.poll(&poll, 1, Int32(milliseconds.rounded(.up))) > 0 else { continue }
         let count = Platform.read(master, &piece, piece.count)
         guard count > 0 else { return false }

@@ -8,9 +8,9 @@ enum StandardStreams {
   /// process left them in.
   static func prepare() {
     // Unblock all signals, because the signal mask is inherited from the parent process.
-    var none = sigset_t()
-    sigemptyset(&none)
-    sigprocmask(SIG_SETMASK, &none, nil)
+    var emptyMask = sigset_t()
+    sigemptyset(&emptyMask)
+    sigprocmask(SIG_SETMASK, &emptyMask, nil)
     // Exceeding the file size limit should cause a write error that can be reported, not kill the
     // program.
     signal(SIGXFSZ, SIG_IGN)
@@ -31,7 +31,7 @@ enum StandardStreams {
   static func writeMessage(_ text: String, on stream: Int32 = STDERR_FILENO) -> String? {
     guard !text.isEmpty else { return nil }
     let lines = text.split(separator: "\n", omittingEmptySubsequences: false)
-    return send(lines.map { readable(String($0)).visible + "\n" }.joined(), on: stream)
+    return send(lines.map { abbreviated(String($0)).escapingControls + "\n" }.joined(), on: stream)
   }
 
   /// Writes text without escaping, so it may contain terminal control sequences; returns the error
@@ -40,31 +40,31 @@ enum StandardStreams {
   static func send(_ text: String, on stream: Int32 = STDERR_FILENO) -> String? {
     // Ignore SIGPIPE during the write, so that a closed pipe does not change the program's exit
     // status.
-    var before = sigaction()
-    sigaction(SIGPIPE, nil, &before)
+    var previousAction = sigaction()
+    sigaction(SIGPIPE, nil, &previousAction)
     signal(SIGPIPE, SIG_IGN)
-    defer { sigaction(SIGPIPE, &before, nil) }
+    defer { sigaction(SIGPIPE, &previousAction, nil) }
     return write(Array(text.utf8), to: stream)
   }
 
   /// Shortens an overlong line by replacing its middle with an ellipsis.
-  static func readable(_ line: String) -> String {
-    let (start, end) = (700, 300)
-    guard line.utf8.count > start + end else { return line }
+  static func abbreviated(_ line: String) -> String {
+    let (prefixLength, suffixLength) = (700, 300)
+    guard line.utf8.count > prefixLength + suffixLength else { return line }
     // Count Unicode scalars, because a single character can have any number of combining marks.
-    return String(line.unicodeScalars.prefix(start)) + " … "
-      + String(line.unicodeScalars.suffix(end))
+    return String(line.unicodeScalars.prefix(prefixLength)) + " … "
+      + String(line.unicodeScalars.suffix(suffixLength))
   }
 
   /// Writes all bytes to a descriptor, and returns the error message if that fails.
   static func write(_ bytes: [UInt8], to descriptor: Int32) -> String? {
     bytes.withUnsafeBytes { bytes in
-      var done = 0
-      while done < bytes.count {
-        let rest = UnsafeRawBufferPointer(rebasing: bytes[done...])
+      var bytesWritten = 0
+      while bytesWritten < bytes.count {
+        let rest = UnsafeRawBufferPointer(rebasing: bytes[bytesWritten...])
         let count = Platform.write(descriptor, rest.baseAddress, rest.count)
         if count > 0 {
-          done += count
+          bytesWritten += count
         } else if count < 0, errno == EAGAIN {
           // Another process has made the stream non-blocking, so wait briefly and retry.
           usleep(1_000)

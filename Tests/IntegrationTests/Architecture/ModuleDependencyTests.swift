@@ -66,7 +66,7 @@ import Testing
   }
 
   @Test func `every Swift module has a list of allowed imports`() throws {
-    let modules = try RepositoryFiles.folders(in: "Sources").filter {
+    let modules = try RepositoryFiles.entryNames(in: "Sources").filter {
       !["CNcurses", "CSodium", "CTerminal"].contains($0)
     }
     #expect(modules == Self.allowedImports.keys.sorted())
@@ -106,12 +106,12 @@ import Testing
   }
 
   @Test func `file names are unique`() throws {
-    var places: [Substring: String] = [:]
+    var pathsByName: [Substring: String] = [:]
     for file in try RepositoryFiles.swiftFiles(in: "Sources")
       + RepositoryFiles.swiftFiles(in: "Tests")
     {
       let end = try #require(file.lastIndex(of: "/"))
-      if let other = places.updateValue(file, forKey: file[end...]) {
+      if let other = pathsByName.updateValue(file, forKey: file[end...]) {
         Issue.record("\(file) has the same name as \(other)")
       }
     }

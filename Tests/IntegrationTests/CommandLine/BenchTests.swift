@@ -22,14 +22,14 @@ import Testing
   @Test func `the cost of a search step is a positive time`() throws {
     let result = try Program.run("bench --only search-")
     #expect(result.status == 0)
-    let costs = try figures(result.output)
+    let costs = try benchmarkResults(result.output)
     #expect(costs.count == 2 && costs.allSatisfy { $0.value > 0 })
   }
 
   @Test func `each frame benchmark draws the requested frames, at the requested size`() throws {
     let result = try Program.run("bench --only frame-200x60 --steps 2000 --frames 10")
     #expect(result.status == 0)
-    let frames = try figures(result.output)
+    let frames = try benchmarkResults(result.output)
     #expect(
       frames.count == 2 * Tab.allCases.count && Set(frames.map(\.figure)).count == frames.count)
     for frame in frames {
@@ -46,22 +46,22 @@ import Testing
   @Test func `the engine benchmarks execute every request, with the messages that PBFT needs`()
     throws
   {
-    let runs = try figures(Program.run("bench --only engine-ideal --requests 200").output)
+    let runs = try benchmarkResults(Program.run("bench --only engine-ideal --requests 200").output)
     #expect(runs.count == 2)
     // 29 messages for each request, and 12 for each of the two checkpoints.
     #expect(runs.allSatisfy { $0.executed == 200 && $0.deliveries == 5_824 })
   }
 
-  private struct Figure: Decodable {
+  private struct BenchmarkResult: Decodable {
     let figure: String
     let value: Double
     let worst: Double?
     let cells, executed, deliveries: Int?
   }
 
-  private func figures(_ output: String) throws -> [Figure] {
+  private func benchmarkResults(_ output: String) throws -> [BenchmarkResult] {
     try output.split(separator: "\n").map {
-      try JSONDecoder().decode(Figure.self, from: Data($0.utf8))
+      try JSONDecoder().decode(BenchmarkResult.self, from: Data($0.utf8))
     }
   }
 }

@@ -42,12 +42,12 @@ import TmuxSupport
     ("\u{0}\u{1}\u{2}", "its first line contains U+0000"),
   ])
   func `an invalid scenario exits 2 with a one-line error`(
-    text: String, part: String
+    text: String, expectedText: String
   ) throws {
     let scratch = try ScratchDirectory()
     let result = try Program.run("run \(try scratch.file(text))")
     #expect(result.status == 2, "\(text): \(result.output)")
-    #expect(result.output.contains(part), "\(text): \(result.output)")
+    #expect(result.output.contains(expectedText), "\(text): \(result.output)")
     #expect(result.output.split(separator: "\n").count == 1, "\(result.output)")
   }
 
@@ -67,12 +67,12 @@ import TmuxSupport
     #expect(list.status == 0)
     #expect(list.output.contains("within-watermarks"))
     #expect(list.output.split(separator: "\n").count >= 70)
-    let one = try Program.run("rules prepared")
-    #expect(one.status == 0)
-    #expect(one.output.contains("To disable it, use `rule prepared off`"))
-    let wrong = try Program.run("rules perpared")
-    #expect(wrong.status == 2)
-    #expect(wrong.output.contains("did you mean \"prepared\"?"))
+    let details = try Program.run("rules prepared")
+    #expect(details.status == 0)
+    #expect(details.output.contains("To disable it, use `rule prepared off`"))
+    let misspelled = try Program.run("rules perpared")
+    #expect(misspelled.status == 2)
+    #expect(misspelled.output.contains("did you mean \"prepared\"?"))
   }
 
   @Test func `without a terminal, the program suggests the run command`() throws {
@@ -84,12 +84,14 @@ import TmuxSupport
   @Test(arguments: try RepositoryFiles.demos())
   func `two processes write the same trace, byte for byte`(demo: String) throws {
     let scratch = try ScratchDirectory()
-    let (one, other) = (try scratch.file("", "one.jsonl"), try scratch.file("", "other.jsonl"))
-    #expect(try Program.run("run \(demo) --trace \(one)").status == 0)
-    #expect(try Program.run("run \(demo) --trace \(other)").status == 0)
-    let first = try Data(contentsOf: URL(fileURLWithPath: one))
+    let (firstPath, secondPath) = (
+      try scratch.file("", "one.jsonl"), try scratch.file("", "other.jsonl")
+    )
+    #expect(try Program.run("run \(demo) --trace \(firstPath)").status == 0)
+    #expect(try Program.run("run \(demo) --trace \(secondPath)").status == 0)
+    let first = try Data(contentsOf: URL(fileURLWithPath: firstPath))
     #expect(first.count > 10_000)
-    #expect(try Data(contentsOf: URL(fileURLWithPath: other)) == first)
+    #expect(try Data(contentsOf: URL(fileURLWithPath: secondPath)) == first)
   }
 }
 
@@ -111,10 +113,10 @@ enum Program {
   /// Temporary state and configuration directories keep the developer's own sessions and settings
   /// from being read or changed.
   static func shell(_ line: String) throws -> (status: Int32, output: String) {
-    let own = try ScratchDirectory()
-    return try withExtendedLifetime(own) {
+    let scratch = try ScratchDirectory()
+    return try withExtendedLifetime(scratch) {
       try runShell(
-        "export XDG_STATE_HOME='\(own.path)' XDG_CONFIG_HOME='\(own.path)'; cd '\(Checkout.root)' && \(line)"
+        "export XDG_STATE_HOME='\(scratch.path)' XDG_CONFIG_HOME='\(scratch.path)'; cd '\(Checkout.root)' && \(line)"
       )
     }
   }

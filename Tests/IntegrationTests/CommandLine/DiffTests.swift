@@ -7,36 +7,38 @@ import Testing
 
   init() throws { scratch = try ScratchDirectory() }
 
-  private let page = """
+  private let scenario = """
     world seed=1 K=2 L=8
     request alice append x a
     run until executed 1 within 10s
     """
 
-  private func trace(of page: String, _ name: String) throws -> String {
+  private func trace(of scenario: String, _ name: String) throws -> String {
     let path = "\(scratch.path)/\(name)"
-    #expect(try Program.run("run \(page) --trace \(path)").status == 0)
+    #expect(try Program.run("run \(scenario) --trace \(path)").status == 0)
     return path
   }
 
   @Test(arguments: ["demos/1-normal-case.pbft", "demos/2-primary-crash.pbft"])
   func `diff finds no difference between a scenario, itself and its trace`(demo: String) throws {
     let trace = try trace(of: demo, "a.jsonl")
-    var lengths: Set<String> = []
-    for (one, other) in [(demo, demo), (demo, trace), (trace, demo), (trace, trace)] {
-      let result = try Program.run("diff \(one) \(other)")
+    var outputs: Set<String> = []
+    for (pathA, pathB) in [(demo, demo), (demo, trace), (trace, demo), (trace, trace)] {
+      let result = try Program.run("diff \(pathA) \(pathB)")
       #expect(result.status == 0, "\(result.output)")
       #expect(result.output.hasPrefix("same: "), "\(result.output)")
-      lengths.insert(result.output)
+      outputs.insert(result.output)
     }
-    #expect(lengths.count == 1, "\(lengths)")
+    #expect(outputs.count == 1, "\(outputs)")
   }
 
-  @Test func `diff shows the first difference between two scenarios and the events before it`() throws {
-    let one = try scratch.file(page + "\ncrash R1\nstep\n", "one.pbft")
-    let other = try scratch.file(page + "\ncrash R2\nstep\n", "other.pbft")
+  @Test func `diff shows the first difference between two scenarios and the events before it`()
+    throws
+  {
+    let pathA = try scratch.file(scenario + "\ncrash R1\nstep\n", "one.pbft")
+    let pathB = try scratch.file(scenario + "\ncrash R2\nstep\n", "other.pbft")
 
-    let result = try Program.run("diff \(one) \(other)")
+    let result = try Program.run("diff \(pathA) \(pathB)")
 
     #expect(result.status == 1)
     let lines = result.output.split(separator: "\n")
@@ -50,57 +52,58 @@ import Testing
   }
 
   @Test func `diff shows the first difference between two traces with its line numbers`() throws {
-    let path = try trace(of: try scratch.file(page, "one.pbft"), "one.jsonl")
+    let path = try trace(of: try scratch.file(scenario, "one.pbft"), "one.jsonl")
     var lines = try scratch.text(of: "one.jsonl").split(separator: "\n").map(String.init)
-    let place = try #require(
+    let index = try #require(
       lines.indices.dropFirst(20).first { lines[$0].contains("\"arrives\":") })
-    lines[place] = lines[place].replacing(#/"arrives":\d+/#, with: "\"arrives\":1")
-    let other = try scratch.file(lines.joined(separator: "\n") + "\n", "other.jsonl")
+    lines[index] = lines[index].replacing(#/"arrives":\d+/#, with: "\"arrives\":1")
+    let pathB = try scratch.file(lines.joined(separator: "\n") + "\n", "other.jsonl")
 
-    let result = try Program.run("diff \(path) \(other)")
+    let result = try Program.run("diff \(path) \(pathB)")
 
     #expect(result.status == 1)
     #expect(
-      result.output.contains("(A line \(place + 1), B line \(place + 1)):"), "\(result.output)")
+      result.output.contains("(A line \(index + 1), B line \(index + 1)):"), "\(result.output)")
     #expect(result.output.contains(#/\ndifferent: arrives \d+ in A, 1 in B\n/#), "\(result.output)")
   }
 
   @Test func `diff ignores whitespace and field order in a trace`() throws {
-    let path = try trace(of: try scratch.file(page, "one.pbft"), "one.jsonl")
-    let spread = try scratch.text(of: "one.jsonl")
+    let path = try trace(of: try scratch.file(scenario, "one.pbft"), "one.jsonl")
+    let reformatted = try scratch.text(of: "one.jsonl")
       .replacing(#/\{"step":(\d+),"t":(\d+),/#) {
         "{ \"t\": \($0.output.2), \"step\" : \($0.output.1) , "
       }
-    let other = try scratch.file(spread, "other.jsonl")
-    #expect(spread != (try scratch.text(of: "one.jsonl")))
-    let result = try Program.run("diff \(path) \(other)")
+    let pathB = try scratch.file(reformatted, "other.jsonl")
+    #expect(reformatted != (try scratch.text(of: "one.jsonl")))
+    let result = try Program.run("diff \(path) \(pathB)")
     #expect(result.status == 0, "\(result.output)")
   }
 
   @Test func `diff reports when one run ends and the other continues`() throws {
-    let one = try scratch.file(page, "one.pbft")
-    let more = try scratch.file(page + "\ncrash R0\n", "more.pbft")
-    let later = try scratch.file(page + "\nrun 1us\n", "later.pbft")
+    let pathA = try scratch.file(scenario, "one.pbft")
+    let withExtraCommand = try scratch.file(scenario + "\ncrash R0\n", "more.pbft")
+    let withExtraTime = try scratch.file(scenario + "\nrun 1us\n", "later.pbft")
 
-    let longer = try Program.run("diff \(one) \(more)")
+    let longer = try Program.run("diff \(pathA) \(withExtraCommand)")
     #expect(longer.status == 1)
     #expect(
       longer.output.contains(#/^A ends at step \d+; B continues: \d+ .*crash R0\n/#),
       "\(longer.output)")
-    let shorter = try Program.run("diff \(more) \(one)")
+    let shorter = try Program.run("diff \(withExtraCommand) \(pathA)")
     #expect(shorter.status == 1)
     #expect(shorter.output.contains(#/^B ends at step \d+; A continues: /#), "\(shorter.output)")
-    let silent = try Program.run("diff \(later) \(one)")
-    #expect(silent.status == 1)
+    let timeOnlyDiff = try Program.run("diff \(withExtraTime) \(pathA)")
+    #expect(timeOnlyDiff.status == 1)
     #expect(
-      silent.output.contains(#/^B ends at step \d+; A continues: time passes, to step \d+\n/#),
-      "\(silent.output)")
+      timeOnlyDiff.output.contains(
+        #/^B ends at step \d+; A continues: time passes, to step \d+\n/#),
+      "\(timeOnlyDiff.output)")
   }
 
   @Test func `diff reports differing cluster settings first`() throws {
-    let one = try scratch.file(page, "one.pbft")
-    let other = try scratch.file(page.replacing("seed=1 K=2", with: "seed=2 K=1"), "other.pbft")
-    let result = try Program.run("diff \(one) \(other)")
+    let pathA = try scratch.file(scenario, "one.pbft")
+    let pathB = try scratch.file(scenario.replacing("seed=1 K=2", with: "seed=2 K=1"), "other.pbft")
+    let result = try Program.run("diff \(pathA) \(pathB)")
     #expect(result.status == 1)
     #expect(
       result.output.hasPrefix(
@@ -109,29 +112,31 @@ import Testing
     #expect(result.output.contains("\nfirst difference at step 1"), "\(result.output)")
 
     let idle = try scratch.file("world seed=1 idle=1s\nstep\n", "idle.pbft")
-    let same = try scratch.file("world seed=1\nrun 1us\n", "same.pbft")
-    let apart = try Program.run("diff \(same) \(idle)")
-    #expect(apart.status != 0, "\(apart.output)")
-    #expect(apart.output.hasPrefix("the cluster settings differ: idle none in A, 1000000 in B\n"))
+    let withoutIdle = try scratch.file("world seed=1\nrun 1us\n", "same.pbft")
+    let idleDiff = try Program.run("diff \(withoutIdle) \(idle)")
+    #expect(idleDiff.status != 0, "\(idleDiff.output)")
+    #expect(
+      idleDiff.output.hasPrefix("the cluster settings differ: idle none in A, 1000000 in B\n"))
   }
 
   @Test func `diff exits 2 with a one-line error for input that it cannot compare`() throws {
-    let page = try scratch.file(page, "page.pbft")
-    let whole = try trace(of: page, "whole.jsonl")
+    let scenarioPath = try scratch.file(scenario, "page.pbft")
+    let validTrace = try trace(of: scenarioPath, "whole.jsonl")
     let text = try scratch.text(of: "whole.jsonl")
-    let torn = try scratch.file(String(text.dropLast(40)), "torn.jsonl")
-    let foreign = try scratch.file("{\"a\":1}\n", "foreign.jsonl")
-    let future = try scratch.file(
+    let truncated = try scratch.file(String(text.dropLast(40)), "torn.jsonl")
+    let notATrace = try scratch.file("{\"a\":1}\n", "foreign.jsonl")
+    let newerVersion = try scratch.file(
       text.replacing("\"version\":1", with: "\"version\":2"), "future.jsonl")
-    let wrong = try scratch.file("crsh R0\n", "wrong.pbft")
+    let misspelled = try scratch.file("crsh R0\n", "wrong.pbft")
     let empty = try scratch.file("", "empty")
     for (path, words) in [
-      (torn, "line \(text.split(separator: "\n").count): this is not a trace line"),
-      (foreign, "line 1: this is not a trace;"), (future, "line 1: the trace has version 2"),
-      (wrong, "did you mean \"crash\"?"), (empty, "the scenario has no commands"),
+      (truncated, "line \(text.split(separator: "\n").count): this is not a trace line"),
+      (notATrace, "line 1: this is not a trace;"),
+      (newerVersion, "line 1: the trace has version 2"),
+      (misspelled, "did you mean \"crash\"?"), (empty, "the scenario has no commands"),
       ("/nowhere", "there is no such file"), ("demos", "this is a folder"),
     ] {
-      for arguments in ["\(whole) \(path)", "\(path) \(whole)"] {
+      for arguments in ["\(validTrace) \(path)", "\(path) \(validTrace)"] {
         let result = try Program.run("diff \(arguments)")
         #expect(result.status == 2, "\(arguments): \(result.output)")
         #expect(result.output.contains(words), "\(arguments): \(result.output)")
@@ -141,9 +146,9 @@ import Testing
   }
 
   @Test func `diff reads a trace from a pipe`() throws {
-    let one = try trace(of: try scratch.file(page, "one.pbft"), "one.jsonl")
+    let pathA = try trace(of: try scratch.file(scenario, "one.pbft"), "one.jsonl")
     let result = try Program.shell(
-      "(cat \(one) | '\(Program.path)' diff /dev/stdin \(one))")
+      "(cat \(pathA) | '\(Program.path)' diff /dev/stdin \(pathA))")
     #expect(result.status == 0, "\(result.output)")
   }
 }

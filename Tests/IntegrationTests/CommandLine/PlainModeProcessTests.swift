@@ -3,7 +3,7 @@ import Testing
 
 /// Runs plain mode in a separate process, connected through pipes.
 @Suite struct `Plain mode in a separate process` {
-  private func talk(
+  private func runPlainMode(
     _ lines: [String], _ arguments: String = "", in scratch: ScratchDirectory
   ) throws -> (status: Int32, output: String) {
     let input = try scratch.file(lines.map { $0 + "\n" }.joined(), "input")
@@ -14,7 +14,7 @@ import Testing
 
   @Test func `plain mode answers piped input without a prompt or escape codes`() throws {
     let scratch = try ScratchDirectory()
-    let result = try talk(
+    let result = try runPlainMode(
       ["", "run until alice/1 accepted", "alice/1 accepted", "crsh R0", "page cluster"], in: scratch
     )
     #expect(result.status == 0)
@@ -28,7 +28,7 @@ import Testing
   @Test func `plain mode plays a demo and autosaves the user's commands`() throws {
     let scratch = try ScratchDirectory()
     let session = "\(scratch.path)/saved.pbft"
-    let result = try talk(
+    let result = try runPlainMode(
       ["", "", "crash R3", "save \"\(session)\"", "quit", "crash R2"],
       "demos/2-primary-crash.pbft", in: scratch)
     #expect(result.status == 0, "\(result.output)")
@@ -45,16 +45,19 @@ import Testing
     #expect(try Program.run("run \(session)").status == 0)
   }
 
-  @Test func `saving overwrites a session's own file, unless the user has added comments to it`() throws {
+  @Test func `saving overwrites a session's own file, unless the user has added comments to it`()
+    throws
+  {
     let scratch = try ScratchDirectory()
     let path = "\(scratch.path)/lecture.pbft"
-    #expect(try talk(["step 3", "save \"\(path)\""], in: scratch).output.contains("saved: "))
-    let again = ["step", "save \"\(path)\""]
-    #expect(try talk(again, path, in: scratch).output.contains("saved: "))
+    #expect(
+      try runPlainMode(["step 3", "save \"\(path)\""], in: scratch).output.contains("saved: "))
+    let stepAndSave = ["step", "save \"\(path)\""]
+    #expect(try runPlainMode(stepAndSave, path, in: scratch).output.contains("saved: "))
     for comment in ["# here R2 is slow\n", "step # so is R3\n"] {
       let text = try scratch.text(of: "lecture.pbft") + comment
       try text.write(toFile: path, atomically: false, encoding: .utf8)
-      let result = try talk(again, path, in: scratch)
+      let result = try runPlainMode(stepAndSave, path, in: scratch)
       #expect(result.output.contains("already exists with other content"))
       #expect(try scratch.text(of: "lecture.pbft") == text)
     }
@@ -62,15 +65,16 @@ import Testing
 
   @Test func `a named pipe ending in .pbft beside the scenario does not block start-up`() throws {
     let scratch = try ScratchDirectory()
-    let page = try scratch.file("request alice append x a\n")
+    let scenarioPath = try scratch.file("request alice append x a\n")
     try #require(mkfifo("\(scratch.path)/pipe.pbft", 0o600) == 0)
-    let result = try Program.shell("( echo quit | timeout 30 '\(Program.path)' --plain '\(page)' )")
+    let result = try Program.shell(
+      "( echo quit | timeout 30 '\(Program.path)' --plain '\(scenarioPath)' )")
     #expect(result.status == 0, "\(result.output)")
   }
 
   @Test func `the last session can be resumed in plain mode`() throws {
     let scratch = try ScratchDirectory()
-    _ = try talk(["step 4", "crash R3"], in: scratch)
+    _ = try runPlainMode(["step 4", "crash R3"], in: scratch)
     let input = try scratch.file("where\nback 1\n", "more")
     let result = try Program.shell(
       "( XDG_STATE_HOME='\(scratch.path)' '\(Program.path)' resume --plain < '\(input)' | cat )")
@@ -114,7 +118,9 @@ import Testing
     #expect(result.status == 0, "\(result.output)")
   }
 
-  @Test func `an answered command is already autosaved if the program is killed right after`() throws {
+  @Test func `an answered command is already autosaved if the program is killed right after`()
+    throws
+  {
     for steps in 1...8 {
       let scratch = try ScratchDirectory()
       let program = Process()

@@ -14,20 +14,24 @@ import Testing
       })
   }
 
-  @Test func `search writes an attack scenario that succeeds only while the rule is disabled`() throws {
+  @Test func `search writes an attack scenario that succeeds only while the rule is disabled`()
+    throws
+  {
     let scratch = try ScratchDirectory()
-    let (file, found) = (
+    let (file, outputPath) = (
       try scratch.file("world n=4 without=highest-view\n"), "\(scratch.path)/found.pbft"
     )
     let result = try Program.run(
-      "search '\(file)' --goal 'violated agreement' --plans 9000 -o '\(found)'")
+      "search '\(file)' --goal 'violated agreement' --plans 9000 -o '\(outputPath)'")
     #expect(
       result.status == 0 && result.output.contains("\n1. alice sends request A."),
       "\(result.output)")
     #expect(
       try scratch.text(of: "found.pbft").contains(
         "expect violated agreement\ncontrol not violated agreement\n"))
-    for arguments in ["run '\(found)'", "run '\(found)' --with-rules", "check '\(found)'"] {
+    for arguments in [
+      "run '\(outputPath)'", "run '\(outputPath)' --with-rules", "check '\(outputPath)'",
+    ] {
       let replay = try Program.run(arguments)
       #expect(replay.status == 0, "\(arguments): \(replay.output)")
     }
@@ -37,7 +41,9 @@ import Testing
     "1-normal-case --without committed", "5-what-if --without committed", "30-alike --byzantine 2",
     "demos/pictures/tutorial.session --goal 'view 2'", "--world protocol=paxos --byzantine 1",
   ])
-  func `search can start from the end of a lesson, a session or a new cluster`(arguments: String) throws {
+  func `search can start from the end of a lesson, a session or a new cluster`(arguments: String)
+    throws
+  {
     let scratch = try ScratchDirectory()
     let result = try Program.run("search \(arguments) --plans 9000 -o '\(scratch.path)/found.pbft'")
     #expect(result.status == 0, "\(result.output)")
@@ -48,7 +54,9 @@ import Testing
     ("2-primary-crash", "committed"), ("4-equivocation", "proofs-in-view-change"),
     ("9-checkpoints", "highest-view"),
   ])
-  func `search finds an agreement violation from the middle of a lesson`(lesson: String, rule: String) throws {
+  func `search finds an agreement violation from the middle of a lesson`(
+    lesson: String, rule: String
+  ) throws {
     var scenario = try Scenario(parsing: RepositoryFiles.text(of: "demos/\(lesson).pbft"))
     scenario.configuration.scheme = .ideal
     var player = ScenarioPlayer(scenario)
@@ -73,12 +81,14 @@ import Testing
   }
 
   @Test(arguments: [("search --plans 1100", "plans"), ("soak --simulations 9", "simulations")])
-  func `the counts of all shards add up to those of an unsharded run`(command: String, unit: String) throws {
-    let whole = try Program.run("\(command) --json").output
+  func `the counts of all shards add up to those of an unsharded run`(command: String, unit: String)
+    throws
+  {
+    let unsharded = try Program.run("\(command) --json").output
     let parts = try (1...4).map { try Program.run("\(command) --json --shard \($0)/4").output }
     for name in [unit, "steps"] {
       let counts = try parts.map { try field(name, $0) }
-      #expect(try counts.reduce(0, +) == field(name, whole) && !counts.contains(0))
+      #expect(try counts.reduce(0, +) == field(name, unsharded) && !counts.contains(0))
     }
   }
 
@@ -86,9 +96,11 @@ import Testing
     ("search --without committed", 0, "\"attack\":{\"plan\":"),
     ("soak --without committed --print", 1, "\"failure\":{\"seed\":"),
   ])
-  func `with --json, an attack or failure is printed as one line of JSON`(command: String, status: Int32, part: String) throws {
+  func `with --json, an attack or failure is printed as one line of JSON`(
+    command: String, status: Int32, expectedText: String
+  ) throws {
     let result = try Program.run("\(command) --json")
-    #expect(result.status == status && result.output.contains(part))
+    #expect(result.status == status && result.output.contains(expectedText))
     #expect(try JSON(parsing: Array(result.output.utf8)).text + "\n" == result.output)
   }
 
@@ -96,10 +108,10 @@ import Testing
     let result = try Program.shell(
       "printf 'search --byzantine 2\\nviolated agreement\\nneeded\\n' | '\(Program.path)' --plain --no-journal"
     )
-    for part in [
+    for expectedText in [
       "\nfound `violated agreement` in 2 moves", "\n1. ", "\nyes: violated agreement", "\nNeeded:",
     ] {
-      #expect(result.output.contains(part), "\(result.output)")
+      #expect(result.output.contains(expectedText), "\(result.output)")
     }
   }
 
@@ -113,9 +125,11 @@ import Testing
     ("-o /nowhere/found.pbft", "/nowhere"),
     ("demos/1-normal-case.pbft -o demos/1-normal-case.pbft", "the input file"),
   ])
-  func `invalid search arguments exit 2 with a one-line error`(arguments: String, part: String) throws {
+  func `invalid search arguments exit 2 with a one-line error`(
+    arguments: String, expectedText: String
+  ) throws {
     let result = try Program.run("search \(arguments)")
-    #expect(result.status == 2 && result.output.contains(part), "\(result.output)")
+    #expect(result.status == 2 && result.output.contains(expectedText), "\(result.output)")
     #expect(result.output.split(separator: "\n").count == 1)
   }
 }

@@ -31,11 +31,12 @@ import Testing
       try Program.run("soak --seconds 60 --without committed --print --jobs \(jobs)").output
     }
     // Drop the first line, which contains the elapsed time.
-    let pages = outputs.map { $0.split(separator: "\n").dropFirst().joined(separator: "\n") }
-    #expect(pages[0] == pages[1] && pages[0].contains("Random walk"))
+    let scenarios = outputs.map { $0.split(separator: "\n").dropFirst().joined(separator: "\n") }
+    #expect(scenarios[0] == scenarios[1] && scenarios[0].contains("Random walk"))
   }
 
-  @Test func `soak stops at its time limit, even during a simulation that would take hours`() throws {
+  @Test func `soak stops at its time limit, even during a simulation that would take hours`() throws
+  {
     let result = try Program.run(
       "soak --seconds 1 --seed 16000 --without timeout,resend,reconnect --print")
     // A fast machine may find a failure before the time limit.
@@ -49,9 +50,11 @@ import Testing
     ("--mixed --protocol vr", "only PBFT"), ("--mixed --members", "leave --members out"),
     ("--without comited", "unknown rule"),
   ])
-  func `invalid soak arguments exit 2 with a one-line error`(arguments: String, part: String) throws {
+  func `invalid soak arguments exit 2 with a one-line error`(
+    arguments: String, expectedText: String
+  ) throws {
     let result = try Program.run("soak \(arguments)")
-    #expect(result.status == 2 && result.output.contains(part), "\(result.output)")
+    #expect(result.status == 2 && result.output.contains(expectedText), "\(result.output)")
     #expect(result.output.split(separator: "\n").count == 1)
   }
 }

@@ -5,7 +5,9 @@ import Testing
 
 @Suite struct `Names from earlier releases` {
   @Test(arguments: ["beside", "compare", "b", "co"])
-  func `the Compare tab is selected by its old name, its new name and their prefixes`(name: String) throws {
+  func `the Compare tab is selected by its old name, its new name and their prefixes`(name: String)
+    throws
+  {
     let shot = try Program.run("shot 30-alike --stop 1 --tab \(name)")
     #expect(shot.status == 0 && shot.output.contains("Multi-Paxos,"), "\(shot.output)")
     #expect(try Program.run("shot 30-alike --stop 1 --page \(name)").output == shot.output)
@@ -22,7 +24,9 @@ import Testing
   }
 
   @Test(arguments: [("beside", "compare"), ("page ladder", "tab ladder")])
-  func `old command names give the same output as new ones in plain mode`(old: String, new: String) throws {
+  func `old command names give the same output as new ones in plain mode`(old: String, new: String)
+    throws
+  {
     let outputs = try [old, new].map {
       try Program.shell("echo '\($0)' | '\(Program.path)' --plain --no-journal").output
     }
@@ -37,7 +41,8 @@ import Testing
   }
 
   @Test(arguments: ["07f9d94", "93a83adb"])
-  func `the settings file accepts every key action name of earlier releases`(release: String) throws {
+  func `the settings file accepts every key action name of earlier releases`(release: String) throws
+  {
     let released = try RepositoryFiles.text(of: "Tests/Released/\(release)/key-actions.txt")
       .split(separator: "\n").map(String.init)
     #expect(released.count > 70)

@@ -12,7 +12,8 @@ import Testing
   }
 
   @Test(arguments: ["one-vote", "late-new-view", "old-request", "made-up", "twice"])
-  func `old scenarios that expect a repeated message to be refused still pass`(name: String) throws {
+  func `old scenarios that expect a repeated message to be refused still pass`(name: String) throws
+  {
     for option in ["", "--with-rules"] {
       let result = try Program.run("run \(folder)/\(name).pbft \(option)")
       #expect(result.status == 0, "\(result.output)")
@@ -29,7 +30,9 @@ import Testing
     #expect(try !run(text + "expect R0 crashed\n").output.contains("earlier release"))
   }
 
-  @Test func `a scenario that relies on the old timers gets working advice to add compat=0.1`() throws {
+  @Test func `a scenario that relies on the old timers gets working advice to add compat=0.1`()
+    throws
+  {
     let text = "fire R1 resend\nexpect not R1 sent STATUS\n"
     #expect(try run(text).output.contains("add `compat=0.1`"))
     #expect(try run("world compat=0.1\n" + text).status == 0)
@@ -47,7 +50,9 @@ import Testing
     #expect(try run(text.replacing("\nworld ", with: "\nworld compat=93a83adb ")).status == 1)
   }
 
-  @Test func `a scenario that expects a stored request to be fetched is advised to add compat=0.3`() throws {
+  @Test func `a scenario that expects a stored request to be fetched is advised to add compat=0.3`()
+    throws
+  {
     let text = try RepositoryFiles.text(
       of: "Tests/IntegrationTests/ScenarioFiles/held-request-not-fetched.pbft"
     ).replacing("expect not R1 sent", with: "expect R1 sent")
@@ -55,11 +60,13 @@ import Testing
   }
 
   @Test(arguments: [("0.1", "4009fe6"), ("0.2", "07f9d94"), ("0.3", "93a83adb")])
-  func `compat accepts a version or a commit, and the trace records the commit`(number: String, commit: String)
+  func `compat accepts a version or a commit, and the trace records the commit`(
+    version: String, commit: String
+  )
     throws
   {
     let scratch = try ScratchDirectory()
-    let traces = try [number, commit].map { name in
+    let traces = try [version, commit].map { name in
       let text = "world compat=\(name)\nrequest alice get x\nrun 1s\n"
       _ = try run(text, "run --trace \(scratch.path)/\(name)")
       return try scratch.text(of: name)
@@ -72,7 +79,9 @@ import Testing
     ("compat=0.4", "0.1, 0.2, 0.3 or off"), ("compat=0.10", "0.1, 0.2, 0.3 or off"),
     ("protocol=vr compat=0.1", "0.2, 0.3 or off"),
   ])
-  func `compat rejects an unsupported release and lists the valid ones`(settings: String, expected: String) throws {
+  func `compat rejects an unsupported release and lists the valid ones`(
+    settings: String, expected: String
+  ) throws {
     let result = try run("world \(settings)\n")
     #expect(
       result.status == 2 && result.output.contains("expected \(expected)"), "\(result.output)")
@@ -94,13 +103,15 @@ import Testing
     ("expect R1 not yet join", false), ("expect not not yet join", true),
     ("expect R1 refused committed", false),
   ])
-  func `expectations distinguish the verdicts "refused", "nothing new" and "not yet"`(line: String, passes: Bool) throws {
-    let result = try run(duplicate + "run 1s\n\(line)\n")
+  func `expectations distinguish the verdicts "refused", "nothing new" and "not yet"`(
+    line: String, passes: Bool
+  ) throws {
+    let result = try run(duplicateScenario + "run 1s\n\(line)\n")
     #expect(result.status == (passes ? 0 : 1), "\(result.output)")
   }
 
   @Test func `waiting for a duplicate to be "refused" fails and suggests "nothing new"`() throws {
-    let result = try run(duplicate + "run until R1 refused one-pre-prepare\n")
+    let result = try run(duplicateScenario + "run until R1 refused one-pre-prepare\n")
     #expect(result.status == 1 && result.output.contains("write `R1 nothing new one-pre-prepare`"))
   }
 
@@ -112,7 +123,7 @@ import Testing
     #expect(Set(Rule.allCases.map(\.name)).count == Rule.allCases.count)
   }
 
-  private let duplicate = "request alice get x\nstep\nduplicate PRE-PREPARE R0>R1\n"
+  private let duplicateScenario = "request alice get x\nstep\nduplicate PRE-PREPARE R0>R1\n"
 
   @Test func `an old session opens even if its saved breakpoint can never trigger`() throws {
     let result = try run(

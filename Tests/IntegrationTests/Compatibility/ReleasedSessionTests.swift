@@ -6,19 +6,21 @@ import Simulation
 import Testing
 
 @Suite struct `Sessions saved by an earlier release` {
-  private static let releases = ((try? RepositoryFiles.folders(in: "Tests/Released")) ?? []).filter
-  {
-    $0.allSatisfy(\.isHexDigit)
-  }
+  private static let releases = ((try? RepositoryFiles.entryNames(in: "Tests/Released")) ?? [])
+    .filter {
+      $0.allSatisfy(\.isHexDigit)
+    }
 
   private static func files(_ kind: String) -> [String] {
     releases.map { "Tests/Released/\($0)/\(kind)" }.flatMap { folder in
-      ((try? RepositoryFiles.folders(in: folder)) ?? []).map { "\(folder)/\($0)" }
+      ((try? RepositoryFiles.entryNames(in: folder)) ?? []).map { "\(folder)/\($0)" }
     }
   }
 
   @Test(arguments: releases)
-  func `old sessions replay with the messages and executions that their release recorded`(release: String) throws {
+  func `old sessions replay with the messages and executions that their release recorded`(
+    release: String
+  ) throws {
     let folder = "Tests/Released/\(release)"
     let replayed = try Program.shell(
       "Tests/Released/record-events '\(Program.path)' \(folder)/sessions/*.pbft")
@@ -34,9 +36,9 @@ import Testing
     #expect(old.report.matches == file.contains("/sessions/"), "\(old.report.lines)")
     #expect(try old.linesPlayed == Scenario(parsing: text).session?.lines.count)
     let new = try SessionReader.read(
-      SessionWriter.file(old.scenario, old.history, reached: old.reached, program: "test"))
+      SessionWriter.file(old.scenario, old.history, reached: old.reachedStops, program: "test"))
     #expect(new.report.lines == [])
-    #expect(new.history.world == old.history.world && new.reached == old.reached)
+    #expect(new.history.world == old.history.world && new.reachedStops == old.reachedStops)
     #expect(new.history.branches.map(\.name) == old.history.branches.map(\.name))
     #expect(new.history.branches.map(\.end) == old.history.branches.map(\.end))
     #expect(new.history.branches.map(\.notes) == old.history.branches.map(\.notes))
@@ -55,7 +57,9 @@ import Testing
     ("4009fe6/sessions/partition-heal", true), ("07f9d94/sessions/partition-heal", false),
     ("4009fe6/sessions/primary-restart", false), ("4009fe6/corrected/demo-stable-checkpoint", true),
   ])
-  func `the reconnect rule is disabled only for old sessions that require it`(name: String, isOff: Bool) throws {
+  func `the reconnect rule is disabled only for old sessions that require it`(
+    name: String, isOff: Bool
+  ) throws {
     #expect(try read(name).history.world.rulesOff.contains(.reconnect) == isOff)
   }
 
@@ -79,7 +83,9 @@ import Testing
   @Test(arguments: [
     "4009fe6/sessions/cut-heal", "4009fe6/sessions/cut", "07f9d94/sessions/vr-branches",
   ])
-  func `resuming an old session only appends to its file, and only after a command`(name: String) throws {
+  func `resuming an old session only appends to its file, and only after a command`(name: String)
+    throws
+  {
     let scratch = try ScratchDirectory()
     let text = try RepositoryFiles.text(of: "Tests/Released/\(name).pbft")
     let path = try scratch.file(text)

@@ -10,7 +10,7 @@ import Testing
 
   init() throws { scratch = try ScratchDirectory() }
 
-  private func text(_ scenario: String, _ options: String = "") throws -> String {
+  private func traceText(_ scenario: String, _ options: String = "") throws -> String {
     let result = try Program.run(
       "run \(scratch.file(scenario)) --trace \(scratch.path)/out \(options)")
     try #require(result.status == 0, "\(result.output)")
@@ -18,7 +18,7 @@ import Testing
   }
 
   private func trace(_ scenario: String) throws -> [[String: Any]] {
-    try text(scenario).split(separator: "\n").map {
+    try traceText(scenario).split(separator: "\n").map {
       try #require(JSONSerialization.jsonObject(with: Data($0.utf8)) as? [String: Any])
     }
   }
@@ -45,7 +45,9 @@ import Testing
     )
   }
 
-  @Test func `the trace has fields for MACs, claims and reply kinds only when they are in use`() throws {
+  @Test func `the trace has fields for MACs, claims and reply kinds only when they are in use`()
+    throws
+  {
     let run = """
       cut COMMIT *>* v0
       request alice put x 1
@@ -80,11 +82,11 @@ import Testing
         as? String)
     #expect(try first("kind", "read")["result"] as? String == "1")
 
-    let added: Set = [
+    let optionalFields: Set = [
       "auth", "macs", "requestMacs", "claims", "tentative", "isDigest", "digestReplies",
     ]
-    #expect(added.isSubset(of: lines.flatMap(\.keys)))
-    #expect(added.isDisjoint(with: try trace(run).flatMap(\.keys)))
+    #expect(optionalFields.isSubset(of: lines.flatMap(\.keys)))
+    #expect(optionalFields.isDisjoint(with: try trace(run).flatMap(\.keys)))
   }
 
   @Test func `the trace lists the receivers whose MACs are invalid`() throws {
@@ -119,8 +121,9 @@ import Testing
 
   @Test(arguments: ["pbft", "vr", "paxos"])
   func `a protocol's trace is the same in a comparison as when it runs alone`(name: String) throws {
-    let beside = try text("beside pbft vr paxos\n" + failover, "--trace-protocol \(name)")
-    #expect(try beside == text("world protocol=\(name)\n" + failover))
+    let comparisonTrace = try traceText(
+      "beside pbft vr paxos\n" + failover, "--trace-protocol \(name)")
+    #expect(try comparisonTrace == traceText("world protocol=\(name)\n" + failover))
   }
 
   @Test func `tracing a comparison lists the protocols that can be selected`() throws {
@@ -145,7 +148,7 @@ import Testing
     ),
   ])
   func `traces match their pinned checksums`(start: String, checksum: String) throws {
-    _ = try text(start + "\n" + failover)
+    _ = try traceText(start + "\n" + failover)
     #expect(try Program.shell("(tail -n +2 \(scratch.path)/out | cksum)").output == checksum + "\n")
   }
 }

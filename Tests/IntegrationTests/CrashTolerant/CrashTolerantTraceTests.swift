@@ -8,20 +8,20 @@ import Testing
 /// faults or crashes.
 @Suite struct `The trace of VR and Multi-Paxos` {
   @Test(
-    arguments: try `The benign cousins beside PBFT`.pages().filter {
+    arguments: try `VR and Multi-Paxos compared with PBFT`.scenarioFiles().filter {
       try !RepositoryFiles.text(of: $0).contains("without=")
     })
-  func `the trace contains the votes for every quorum that a replica claims`(page: String) throws {
-    var player = ScenarioPlayer(try Scenario(parsing: RepositoryFiles.text(of: page)))
+  func `the trace contains the votes for every quorum that a replica claims`(path: String) throws {
+    var player = ScenarioPlayer(try Scenario(parsing: RepositoryFiles.text(of: path)))
     try player.play()
     var checked = 0
     for history in [player.history] + player.mirrors.map(\.history)
     where history.world.settings.protocol.toleratesOnlyCrashes {
-      let (header, lines) = try `The trace`.trace(of: history)
-      var ballots = try TracedVotes(header)
+      let (header, lines) = try `JSON traces`.trace(of: history)
+      var tracedVotes = try TracedVotes(header)
       for line in lines {
-        if let claim = ballots.read(line) {
-          #expect(claim.votes >= claim.need, "\(page): \(line)")
+        if let claim = tracedVotes.read(line) {
+          #expect(claim.votes >= claim.need, "\(path): \(line)")
           checked += 1
         }
       }
@@ -33,17 +33,17 @@ import Testing
 /// The votes that have reached each replica, according to the trace.
 private struct TracedVotes {
   private let quorum: Int
-  private var received: [`The trace`.Line] = []
+  private var received: [`JSON traces`.Line] = []
 
-  init(_ header: `The trace`.Line) throws { quorum = try #require(header["q"] as? Int) }
+  init(_ header: `JSON traces`.Line) throws { quorum = try #require(header["q"] as? Int) }
 
   /// Records a trace line and, if it claims a quorum, returns the votes received and the votes
   /// needed; otherwise returns nil.
   ///
   /// A replica does not send itself its own vote, so a quorum of q needs q - 1 received votes.
-  mutating func read(_ line: `The trace`.Line) -> (votes: Int, need: Int)? {
+  mutating func read(_ line: `JSON traces`.Line) -> (votes: Int, need: Int)? {
     if line["kind"] as? String == "receive" { received.append(line) }
-    let values = line["values"] as? `The trace`.Line ?? [:]
+    let values = line["values"] as? `JSON traces`.Line ?? [:]
     guard line["kind"] as? String == "phase" || line["kind"] as? String == "rule",
       line["verdict"] as? String == "accepted",
       let replica = (line["replica"] ?? line["at"]) as? String
@@ -66,17 +66,17 @@ private struct TracedVotes {
     case "do-view-change-quorum": return votes("DO-VIEW-CHANGE")
     case "majority-promises": return votes("PROMISE")
     case "commit-told", "commit-own-ballot":
-      let isTold = received.contains {
-        $0["to"] as? String == replica && Self.tells($0, of: n)
+      let wasNotified = received.contains {
+        $0["to"] as? String == replica && Self.announcesCommit($0, of: n)
       }
-      return (isTold ? 1 : 0, 1)
+      return (wasNotified ? 1 : 0, 1)
     default: return nil
     }
   }
 
   /// Returns whether a message announces that sequence number `n` is committed.
-  private static func tells(_ message: `The trace`.Line, of n: Int) -> Bool {
-    let entries = message["accepted"] as? [`The trace`.Line] ?? []
+  private static func announcesCommit(_ message: `JSON traces`.Line, of n: Int) -> Bool {
+    let entries = message["accepted"] as? [`JSON traces`.Line] ?? []
     return message["committed"] as? Int ?? 0 >= n
       || entries.contains { $0["sequence"] as? Int == n && $0["chosen"] as? Bool == true }
   }

@@ -7,23 +7,23 @@ import Testing
 /// Compares how Viewstamped Replication, Multi-Paxos and PBFT handle the same faults.
 ///
 /// Each scenario file runs under all the protocols that it names.
-@Suite struct `The benign cousins beside PBFT` {
+@Suite struct `VR and Multi-Paxos compared with PBFT` {
   static let folder = "Tests/IntegrationTests/ScenarioFiles/CrashTolerant"
 
-  static func pages() throws -> [String] {
-    try RepositoryFiles.folders(in: folder).filter { $0.hasSuffix(".pbft") }.map {
+  static func scenarioFiles() throws -> [String] {
+    try RepositoryFiles.entryNames(in: folder).filter { $0.hasSuffix(".pbft") }.map {
       "\(folder)/\($0)"
     }
   }
 
-  @Test(arguments: try pages())
-  func `each protocol behaves as its fault scenario expects`(page: String) throws {
-    var scenario = try Scenario(parsing: RepositoryFiles.text(of: page))
+  @Test(arguments: try scenarioFiles())
+  func `each protocol behaves as its fault scenario expects`(path: String) throws {
+    var scenario = try Scenario(parsing: RepositoryFiles.text(of: path))
     scenario.configuration.scheme = .ideal
     var player = ScenarioPlayer(scenario)
     try player.play()
     for outcome in player.outcomes where !outcome.passed {
-      Issue.record("\(page): line \(outcome.line): \(outcome.text): \(outcome.failure ?? "")")
+      Issue.record("\(path): line \(outcome.line): \(outcome.text): \(outcome.failure ?? "")")
     }
     #expect(player.outcomes.count >= 2)
     // Each additional protocol that the scenario names must get a mirror simulation.
@@ -36,10 +36,10 @@ import Testing
     (ReplicationProtocol.vr, 3), (.vr, 5), (.vr, 7), (.paxos, 3), (.paxos, 5), (.paxos, 7),
   ])
   func `a VR or Multi-Paxos request takes 2n messages, or 3n - 1 with the COMMITs`(
-    known: ReplicationProtocol, n: Int
+    replicationProtocol: ReplicationProtocol, n: Int
   ) throws {
-    var world = try Self.world(of: known, n)
-    _ = try world.perform(.runUntil(.accepted(Self.first, result: nil), within: nil))
+    var world = try Self.world(of: replicationProtocol, n)
+    _ = try world.perform(.runUntil(.accepted(Self.firstRequest, result: nil), within: nil))
     #expect(world.copiesSent == 2 * n)
     _ = try world.perform(.run(.seconds(5)))
     #expect(world.copiesSent == 3 * n - 1)
@@ -55,12 +55,13 @@ import Testing
 
   /// R0 has crashed, and all links have the same latency.
   @Test func `a leader change takes 7 messages in VR, 3 in Multi-Paxos and 12 in PBFT`() throws {
-    func count(_ known: ReplicationProtocol, _ kinds: [Message.Kind]) throws -> Int {
-      var configuration = Configuration(settings: Settings(of: known), scheme: .ideal)
+    func count(_ replicationProtocol: ReplicationProtocol, _ kinds: [Message.Kind]) throws -> Int {
+      var configuration = Configuration(settings: Settings(of: replicationProtocol), scheme: .ideal)
       configuration.leastLatency = configuration.mostLatency
       var world = World(configuration)
       _ = try world.perform(.crash(ReplicaID(0)))
-      for replica in world.machines.dropFirst() where known == .pbft || replica.index == 1 {
+      for replica in world.machines.dropFirst()
+      where replicationProtocol == .pbft || replica.index == 1 {
         _ = try world.perform(.fire(.replica(replica), .viewChange))
       }
       _ = try world.perform(.run(.milliseconds(900)))
@@ -74,12 +75,12 @@ import Testing
     #expect(try count(.pbft, [.viewChange, .newView]) == 12)
   }
 
-  private static let first = RequestName(ClientID(0), Timestamp(1))
+  private static let firstRequest = RequestName(ClientID(0), Timestamp(1))
 
-  private static func world(of known: ReplicationProtocol, _ n: Int) throws -> World {
-    let cluster = try #require(Cluster(replicaCount: n, of: known))
+  private static func world(of replicationProtocol: ReplicationProtocol, _ n: Int) throws -> World {
+    let cluster = try #require(Cluster(replicaCount: n, of: replicationProtocol))
     var world = World(
-      Configuration(settings: Settings(of: known, cluster: cluster), scheme: .ideal))
+      Configuration(settings: Settings(of: replicationProtocol, cluster: cluster), scheme: .ideal))
     _ = try world.perform(.request(ClientID(0), .append(key: "x", value: "a")))
     return world
   }

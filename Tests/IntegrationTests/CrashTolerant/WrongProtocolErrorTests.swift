@@ -31,15 +31,17 @@ import Testing
     ("beside pbft vr pbft", "pbft is named twice"),
     ("beside pbft vr\nin raft crash R0", "\"raft\" is not a protocol"),
   ])
-  func `a term of another protocol gets a one-line error with the valid choices`(page: String, part: String) throws {
-    let answer = try answer(to: page)
-    #expect(answer.contains(part), "\(answer)")
-    #expect(!answer.contains("\n"))
+  func `a term of another protocol gets a one-line error with the valid choices`(
+    source: String, expectedText: String
+  ) throws {
+    let message = try errorMessage(for: source)
+    #expect(message.contains(expectedText), "\(message)")
+    #expect(!message.contains("\n"))
   }
 
-  private func answer(to page: String) throws -> String {
+  private func errorMessage(for source: String) throws -> String {
     do throws(LanguageError) {
-      var player = ScenarioPlayer(try Scenario(parsing: page))
+      var player = ScenarioPlayer(try Scenario(parsing: source))
       try player.play()
       return player.outcomes.last { !$0.passed }?.failure ?? "it is taken as it stands"
     } catch {

@@ -16,12 +16,12 @@ import Testing
   private static let (alice, bob) = (ClientID(0), ClientID(1))
 
   private static func history(
-    seed: UInt64 = 1, playedBy guest: any Node.Type = SequencerReplica<Kept>.self
+    seed: UInt64 = 1, playedBy nodeType: any Node.Type = SequencerReplica<InOrder>.self
   ) -> History {
-    History(Configuration(seed: seed, scheme: .ideal), playedBy: guest)
+    History(Configuration(seed: seed, scheme: .ideal), playedBy: nodeType)
   }
 
-  private static func ask(_ history: inout History, _ text: String) throws {
+  private static func sendRequests(_ history: inout History, _ text: String) throws {
     for client in [alice, bob] {
       try history.perform(.request(client, .append(key: "x", value: text)))
     }
@@ -29,22 +29,22 @@ import Testing
 
   /// Returns a run with every fault that the sequencer protocol survives: lost messages, and
   /// crashes followed by restarts.
-  private static func story(_ guest: any Node.Type, seed: UInt64) throws -> History {
-    var history = history(seed: seed, playedBy: guest)
+  private static func runWithFaults(_ nodeType: any Node.Type, seed: UInt64) throws -> History {
+    var history = history(seed: seed, playedBy: nodeType)
     try history.perform(.lose(LinkPattern(from: nil, to: nil), percent: 20))
-    try ask(&history, "a")
+    try sendRequests(&history, "a")
     try history.perform(.run(.milliseconds(80)))
     try history.perform(.crash(ReplicaID(2)))
-    try ask(&history, "b")
+    try sendRequests(&history, "b")
     try history.perform(.run(.seconds(3)))
     try history.perform(.crash(ReplicaID(0)))
-    try ask(&history, "c")
+    try sendRequests(&history, "c")
     try history.perform(.run(.seconds(3)))
     for replica in [0, 2] { try history.perform(.restart(ReplicaID(replica))) }
     try history.perform(.heal(nil))
     try history.perform(.run(.seconds(30)))
     // A replica that has missed a request notices the gap when the next one arrives.
-    try ask(&history, "d")
+    try sendRequests(&history, "d")
     try history.perform(.run(.seconds(30)))
     return history
   }
@@ -53,7 +53,7 @@ import Testing
   func `the sequencer protocol survives message loss and restarts without a violation`(
     seed: UInt64
   ) throws {
-    let world = try Self.story(SequencerReplica<Kept>.self, seed: seed).world
+    let world = try Self.runWithFaults(SequencerReplica<InOrder>.self, seed: seed).world
     #expect(world.violations.isEmpty, "seed \(seed)")
     for replica in world.cluster.replicas {
       #expect(world.lastExecuted(of: replica) == SequenceNumber(8), "seed \(seed): \(replica)")
@@ -62,16 +62,16 @@ import Testing
     #expect(world.clients.allSatisfy { $0.accepted?.timestamp == Timestamp(4) }, "seed \(seed)")
   }
 
-  @Test func `the invariant checker catches followers that execute out of order`() throws
-  {
-    let found = try (1...50).flatMap { seed in
-      try Self.story(SequencerReplica<Ignored>.self, seed: seed).world.violations.map(\.invariant)
+  @Test func `the invariant checker catches followers that execute out of order`() throws {
+    let violatedInvariants = try (1...50).flatMap { seed in
+      try Self.runWithFaults(SequencerReplica<OutOfOrder>.self, seed: seed).world.violations.map(
+        \.invariant)
     }
-    #expect(Set(found).isSuperset(of: [.agreement, .oneResult]))
+    #expect(Set(violatedInvariants).isSuperset(of: [.agreement, .oneResult]))
   }
 
   @Test func `a custom protocol supports rewinding, branching and saved sessions`() throws {
-    var history = try Self.story(SequencerReplica<Kept>.self, seed: 7)
+    var history = try Self.runWithFaults(SequencerReplica<InOrder>.self, seed: 7)
     let hashes = [10, 40, history.end].map {
       history.stateHash(at: Moment(branch: 0, step: $0))
     }
@@ -81,9 +81,9 @@ import Testing
     try history.perform(.run(.seconds(1)))
     #expect(history.branches.count == 2)
 
-    let page = Scenario(configuration: history.world.configuration, lines: [])
-    let text = SessionWriter.file(page, history, program: "test")
-    let loaded = try SessionReader.read(text, playedBy: SequencerReplica<Kept>.self)
+    let scenario = Scenario(configuration: history.world.configuration, lines: [])
+    let text = SessionWriter.file(scenario, history, program: "test")
+    let loaded = try SessionReader.read(text, playedBy: SequencerReplica<InOrder>.self)
     #expect(loaded.history.world == history.world)
     #expect(
       [10, 40].map { loaded.history.stateHash(at: Moment(branch: 0, step: $0)) }
@@ -92,27 +92,30 @@ import Testing
     #expect(try loaded.report.matches && !SessionReader.read(text).report.matches)
   }
 
-  @Test func `PBFT-only commands are rejected with an error that names the custom protocol`() throws {
+  @Test func `PBFT-only commands are rejected with an error that names the custom protocol`() throws
+  {
     var world = Self.history().world
-    let refused: [Command] = [
+    let pbftOnlyCommands: [Command] = [
       .silence(ReplicaID(1)), .rule(.join, isOn: false), .twin(ReplicaID(1), []),
       .runUntil(.view(View(1), .allCorrect), within: nil),
     ]
-    for command in refused {
-      let refusal = #expect(throws: CommandError.self) { try world.perform(command) }
-      #expect(refusal?.reason.contains("telling") == true)
+    for command in pbftOnlyCommands {
+      let error = #expect(throws: CommandError.self) { try world.perform(command) }
+      #expect(error?.reason.contains("telling") == true)
     }
   }
 
-  @Test func `the output for a custom protocol mentions no PBFT-only guarantee or invariant`() throws {
+  @Test func `the output for a custom protocol mentions no PBFT-only guarantee or invariant`()
+    throws
+  {
     var history = Self.history()
     try history.perform(.crash(ReplicaID(0)))
     var model = Model(history: history, lesson: nil)
-    var told: [String] = []
+    var output: [String] = []
     for line in ["where", "R1 view 0", "page quorums", "branches", "invariants"] {
-      _ = model.handleLine(line) { told.append($0) }
+      _ = model.handleLine(line) { output.append($0) }
     }
-    let text = told.joined(separator: "\n")
+    let text = output.joined(separator: "\n")
     #expect(text.contains("1 faulty (R0 has crashed)"))
     #expect(text.contains("no leader") && text.contains("runs telling"))
     #expect(text.contains("exactly-once, "))
@@ -125,8 +128,8 @@ import Testing
     try history.perform(.run(.milliseconds(170)))
     var model = Model(history: history, lesson: nil)
     model.show(TabSelection.quorums(nil))
-    let picture = draw(model, Size(columns: 100, rows: 28)).text
-    #expect(picture.contains("REQUEST") && !picture.contains("Votes for"), "\(picture)")
+    let screen = draw(model, Size(columns: 100, rows: 28)).text
+    #expect(screen.contains("REQUEST") && !screen.contains("Votes for"), "\(screen)")
   }
 
   @Test func `a custom protocol's trace and screen match their golden files`() throws {
@@ -139,8 +142,8 @@ import Testing
     try expectGolden(trace, at: "Tests/IntegrationTests/CustomProtocol/Golden/telling.jsonl")
 
     let model = Model(history: history, lesson: nil)
-    let picture = draw(model, Size(columns: 100, rows: 28)).text + "\n"
-    try expectGolden(picture, at: "Tests/IntegrationTests/CustomProtocol/Golden/telling.txt")
+    let screen = draw(model, Size(columns: 100, rows: 28)).text + "\n"
+    try expectGolden(screen, at: "Tests/IntegrationTests/CustomProtocol/Golden/telling.txt")
   }
 }
 
@@ -152,15 +155,15 @@ import Testing
     case 0:
       let configuration = Configuration(scheme: .ideal)
       return Model(
-        history: History(configuration, playedBy: SequencerReplica<Kept>.self), lesson: nil)
+        history: History(configuration, playedBy: SequencerReplica<InOrder>.self), lesson: nil)
     case 1, 2:
       let settings = Settings(of: seed % 4 == 1 ? .vr : .paxos)
       return Model(
         history: History(Configuration(settings: settings, scheme: .ideal)), lesson: nil)
     default:
-      let page =
+      let source =
         "beside vr pbft paxos\nworld f=1 scheme=ideal\nrequest alice append x a\nstop\nrun 9s"
-      let lesson = try Lesson(Scenario(parsing: page))
+      let lesson = try Lesson(Scenario(parsing: source))
       return Model(history: History(lesson.scenario.configuration), lesson: lesson)
     }
   }
@@ -185,8 +188,8 @@ import Testing
       _ = model.update(.resize(size))
       switch below(10) {
       case 0:
-        let place = Position(x: below(columns), y: below(rows))
-        _ = model.update(.mouse(Mouse(below(2) == 0 ? .left : .wheelUp, at: place)))
+        let position = Position(x: below(columns), y: below(rows))
+        _ = model.update(.mouse(Mouse(below(2) == 0 ? .left : .wheelUp, at: position)))
       case 1: _ = model.handleLine(lines[below(lines.count)]) { _ in }
       default: _ = model.update(.key(keys[below(keys.count)]))
       }
@@ -203,9 +206,10 @@ private struct WrappedReplica: Node {
 
   init(
     restoring disk: StableStorage, as id: ReplicaID, settings: Settings, signer: Signer,
-    telling tells: ReportingOptions
+    telling reporting: ReportingOptions
   ) {
-    replica = Replica(restoring: disk, as: id, settings: settings, signer: signer, telling: tells)
+    replica = Replica(
+      restoring: disk, as: id, settings: settings, signer: signer, telling: reporting)
   }
 
   mutating func receive(
@@ -238,8 +242,8 @@ private struct WrappedReplica: Node {
 
 @Suite struct `The Node interface for custom protocols` {
   @Test func `PBFT wrapped as a custom node produces the same trace as built-in PBFT`() throws {
-    func trace(playedBy guest: (any Node.Type)?) throws -> [String] {
-      var history = History(Configuration(seed: 5, scheme: .ideal), playedBy: guest)
+    func trace(playedBy nodeType: (any Node.Type)?) throws -> [String] {
+      var history = History(Configuration(seed: 5, scheme: .ideal), playedBy: nodeType)
       var lines: [String] = []
       for command: Command in [
         .request(ClientID(0), .append(key: "x", value: "a")), .run(.milliseconds(130)),

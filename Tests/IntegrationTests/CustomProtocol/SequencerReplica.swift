@@ -2,9 +2,9 @@ import PBFT
 import Simulation
 
 /// Whether replicas execute requests in the order that R0 assigns.
-protocol OrderingPolicy: Sendable { static var isKept: Bool { get } }
-enum Kept: OrderingPolicy { static let isKept = true }
-enum Ignored: OrderingPolicy { static let isKept = false }
+protocol OrderingPolicy: Sendable { static var executesInOrder: Bool { get } }
+enum InOrder: OrderingPolicy { static let executesInOrder = true }
+enum OutOfOrder: OrderingPolicy { static let executesInOrder = false }
 
 /// A replica of the smallest protocol that replicates a service: R0 assigns the order, and every
 /// replica executes and replies.
@@ -19,29 +19,29 @@ struct SequencerReplica<Execution: OrderingPolicy>: Node {
   private let id: ReplicaID
   private var signer: Signer
   /// The batches executed so far, in order.
-  private var told: [Batch] = []
+  private var executedBatches: [Batch] = []
   /// The batches that arrived out of order and are waiting to be executed.
-  private var early: [Early] = []
+  private var pending: [PendingBatch] = []
   private(set) var state = Snapshot()
   private(set) var settings: Settings
-  private var token = 0
+  private var timerToken = 0
 
-  private struct Early: Equatable {
+  private struct PendingBatch: Equatable {
     let sequence: SequenceNumber
     let batch: Batch
   }
 
   private var isLeader: Bool { id == Self.leader }
-  private var next: SequenceNumber { SequenceNumber(told.count + 1) }
+  private var nextSequence: SequenceNumber { SequenceNumber(executedBatches.count + 1) }
 
   init(
     restoring disk: StableStorage, as id: ReplicaID, settings: Settings, signer: Signer,
-    telling tells: ReportingOptions
+    telling reporting: ReportingOptions
   ) {
     (self.id, self.signer, self.settings) = (id, signer, settings)
-    var forgotten: [Effect] = []
+    var discardedEffects: [Effect] = []
     for case let committed? in disk.entries.map(\.committed) {
-      execute(committed.batch, &forgotten)
+      execute(committed.batch, &discardedEffects)
     }
   }
 
@@ -51,7 +51,7 @@ struct SequencerReplica<Execution: OrderingPolicy>: Node {
     self.settings = settings
   }
 
-  var executed: SequenceNumber { SequenceNumber(told.count) }
+  var executed: SequenceNumber { SequenceNumber(executedBatches.count) }
 
   /// Always nil, because this protocol has no views.
   var stand: ViewStatus? { nil }
@@ -63,22 +63,22 @@ struct SequencerReplica<Execution: OrderingPolicy>: Node {
   ) -> RuleResult {
     guard message.isAuthentic(for: id) else { return RuleResult(.authentic, .refused) }
     switch message {
-    case .request(let request): return take(request, over: link, &effects)
+    case .request(let request): return handleRequest(request, over: link, &effects)
     case .prePrepare(let prePrepare, let batch?) where prePrepare.replica == Self.leader:
-      return take(batch, at: prePrepare.sequence, &effects)
+      return handleProposal(batch, at: prePrepare.sequence, &effects)
     default:
       return RuleResult(.fromPrimary, .refused, Values(.replica, id.index, .view, 0))
     }
   }
 
-  private mutating func take(
+  private mutating func handleRequest(
     _ request: Request, over link: Principal, _ effects: inout [Effect]
   ) -> RuleResult {
     if let last = state.replies[request.client], request.timestamp <= last.timestamp {
       switch link {
       case .client: reply(request, last.result, &effects)
       // A replica that forwards an executed request has missed its proposal.
-      case .replica(let other): if isLeader { tellAll(other, &effects) }
+      case .replica(let other): if isLeader { resendAllProposals(to: other, &effects) }
       }
       return RuleResult(
         .requestFresh, .accepted,
@@ -88,7 +88,7 @@ struct SequencerReplica<Execution: OrderingPolicy>: Node {
       effects.append(.send(.request(request), to: .replica(Self.leader)))
       return RuleResult(.relayRequest, .accepted, Values(.replica, Self.leader.index))
     }
-    let (n, batch) = (next, Batch([request]))
+    let (n, batch) = (nextSequence, Batch([request]))
     effects.append(.write(.committed(proposal(batch, at: n), [], batch)))
     effects.append(.broadcast(.prePrepare(proposal(batch, at: n), batch)))
     execute(batch, &effects)
@@ -99,36 +99,41 @@ struct SequencerReplica<Execution: OrderingPolicy>: Node {
     PrePrepare(view: View(0), sequence: n, digest: batch.digest, replica: id, by: signer)
   }
 
-  private func tellAll(_ other: ReplicaID, _ effects: inout [Effect]) {
-    for (index, batch) in told.enumerated() {
+  private func resendAllProposals(to other: ReplicaID, _ effects: inout [Effect]) {
+    for (index, batch) in executedBatches.enumerated() {
       let proposal = proposal(batch, at: SequenceNumber(index + 1))
       effects.append(.send(.prePrepare(proposal, batch), to: .replica(other)))
     }
   }
 
-  private mutating func take(
+  private mutating func handleProposal(
     _ batch: Batch, at n: SequenceNumber, _ effects: inout [Effect]
   ) -> RuleResult {
-    let values = Values(.n, n.number, .executed, told.count)
-    guard n >= next, !early.contains(where: { $0.sequence == n }) else {
+    let values = Values(.n, n.number, .executed, executedBatches.count)
+    guard n >= nextSequence, !pending.contains(where: { $0.sequence == n }) else {
       return RuleResult(.onePrePrepare, .nothingNew, Values(.n, n.number))
     }
-    early.append(Early(sequence: n, batch: batch))
-    let wait = early.count
-    while let place = early.firstIndex(where: { $0.sequence == next || !Execution.isKept }) {
-      let batch = early.remove(at: place).batch
-      effects.append(.write(.committed(proposal(batch, at: next), [], batch)))
+    pending.append(PendingBatch(sequence: n, batch: batch))
+    let pendingCountBefore = pending.count
+    while let index = pending.firstIndex(where: {
+      $0.sequence == nextSequence || !Execution.executesInOrder
+    }) {
+      let batch = pending.remove(at: index).batch
+      effects.append(.write(.committed(proposal(batch, at: nextSequence), [], batch)))
       execute(batch, &effects)
     }
-    guard early.count == wait else { return RuleResult(.executeInOrder, .accepted, values) }
+    guard pending.count == pendingCountBefore else {
+      return RuleResult(.executeInOrder, .accepted, values)
+    }
     // An earlier batch is missing. If it has not arrived when the timer fires, ask R0 for it.
-    token += 1
-    effects.append(.setTimer(.resend, token: token, after: .milliseconds(200)))
+    timerToken += 1
+    effects.append(.setTimer(.resend, token: timerToken, after: .milliseconds(200)))
     return RuleResult(.executeInOrder, .kept, values)
   }
 
   mutating func step(_ event: Event, into effects: inout [Effect]) {
-    guard case .timer(.resend, token) = event, let request = early.first?.batch.requests.first
+    guard case .timer(.resend, timerToken) = event,
+      let request = pending.first?.batch.requests.first
     else { return }
     effects.append(.send(.request(request), to: .replica(Self.leader)))
   }
@@ -136,8 +141,8 @@ struct SequencerReplica<Execution: OrderingPolicy>: Node {
   // MARK: Execution
 
   private mutating func execute(_ batch: Batch, _ effects: inout [Effect]) {
-    let n = next
-    told.append(batch)
+    let n = nextSequence
+    executedBatches.append(batch)
     for (index, request) in batch.requests.enumerated() {
       let result = state.store.execute(request.operation)
       state.replies[request.client] = ReplyTable.Entry(
@@ -159,10 +164,10 @@ struct SequencerReplica<Execution: OrderingPolicy>: Node {
   // MARK: Display
 
   var portrait: NodeSummary {
-    let executed = told.enumerated().map { index, batch in
+    let executed = executedBatches.enumerated().map { index, batch in
       NodeSummary.LogRow(SequenceNumber(index + 1), batch.digest, [.reached, .reached])
     }
-    let waiting = early.sorted { $0.sequence < $1.sequence }.map {
+    let waiting = pending.sorted { $0.sequence < $1.sequence }.map {
       NodeSummary.LogRow($0.sequence, $0.batch.digest, [.reached, .empty])
     }
     return NodeSummary(
@@ -172,7 +177,8 @@ struct SequencerReplica<Execution: OrderingPolicy>: Node {
   }
 
   func combine(into fingerprint: inout Fingerprint) {
-    fingerprint.combine(id, told.map(\.digest), early.map(\.sequence), early.map(\.batch.digest))
-    fingerprint.combine(state, token)
+    fingerprint.combine(
+      id, executedBatches.map(\.digest), pending.map(\.sequence), pending.map(\.batch.digest))
+    fingerprint.combine(state, timerToken)
   }
 }

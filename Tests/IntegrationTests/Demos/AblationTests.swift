@@ -12,40 +12,40 @@ import Testing
   /// The one demo that disables no rule, and instead makes more than f replicas faulty.
   static let moreThanF = "demos/rules/more-than-f.pbft"
 
-  static func scenario(_ page: String) throws -> Scenario {
-    try Scenario(parsing: RepositoryFiles.text(of: page))
+  static func scenario(_ path: String) throws -> Scenario {
+    try Scenario(parsing: RepositoryFiles.text(of: path))
   }
 
   /// Returns the rule that a demo file is named after.
-  static func rule(of page: String) -> Rule? {
-    page.split(separator: "/").last?.split(separator: ".").first.flatMap { Rule(name: String($0)) }
+  static func rule(of path: String) -> Rule? {
+    path.split(separator: "/").last?.split(separator: ".").first.flatMap { Rule(name: String($0)) }
   }
 
-  @Test func `every rule that can be disabled has a demo, unless it is redundant`() throws
-  {
-    let shown = try RepositoryFiles.ablations().compactMap(Self.rule)
+  @Test func `every rule that can be disabled has a demo, unless it is redundant`() throws {
+    let rulesWithDemo = try RepositoryFiles.ruleDemos().compactMap(Self.rule)
     for rule in Rule.allCases {
-      let breaksSomething = rule.cannotBeOff == nil && rule.protects != .nothing
-      #expect(shown.contains(rule) == breaksSomething, "\(rule.name)")
-      #expect((rule.belt != nil) == (rule.protects == .nothing), "\(rule.name)")
+      let breaksSomething = rule.reasonCannotBeDisabled == nil && rule.protects != .nothing
+      #expect(rulesWithDemo.contains(rule) == breaksSomething, "\(rule.name)")
+      #expect((rule.redundancyReason != nil) == (rule.protects == .nothing), "\(rule.name)")
     }
   }
 
-  @Test(arguments: try RepositoryFiles.ablations())
-  func `each rule demo is named after a rule that it disables`(page: String) throws {
-    guard page != Self.moreThanF else { return }
-    let scenario = try Self.scenario(page)
-    let rule = try #require(Self.rule(of: page))
+  @Test(arguments: try RepositoryFiles.ruleDemos())
+  func `each rule demo is named after a rule that it disables`(path: String) throws {
+    guard path != Self.moreThanF else { return }
+    let scenario = try Self.scenario(path)
+    let rule = try #require(Self.rule(of: path))
     #expect(scenario.configuration.settings.rulesOff.contains(rule))
     #expect(scenario.title?.hasPrefix("Without \(rule.name): ") == true)
   }
 
   /// Violations of `withinWindow` are ignored, because a sequence number outside the watermarks
   /// concerns memory use, not safety.
-  @Test(arguments: try RepositoryFiles.ablations())
-  func `a rule demo violates an invariant exactly if its rule protects safety`(page: String) throws {
-    guard let rule = Self.rule(of: page) else { return }
-    var player = ScenarioPlayer(try Self.scenario(page))
+  @Test(arguments: try RepositoryFiles.ruleDemos())
+  func `a rule demo violates an invariant exactly if its rule protects safety`(path: String) throws
+  {
+    guard let rule = Self.rule(of: path) else { return }
+    var player = ScenarioPlayer(try Self.scenario(path))
     try player.play()
     let violated = player.history.world.violations.filter { $0.invariant != .withinWindow }
     #expect(violated.isEmpty == (rule.protects != .safety), "\(violated)")
@@ -55,10 +55,11 @@ import Testing
       "more than f replicas are faulty")
   }
 
-  @Test(arguments: try RepositoryFiles.ablations())
-  func `each rule demo has an expectation that fails when the rule is enabled`(page: String) throws {
-    guard page != Self.moreThanF else { return }
-    let scenario = try Self.scenario(page)
+  @Test(arguments: try RepositoryFiles.ruleDemos())
+  func `each rule demo has an expectation that fails when the rule is enabled`(path: String) throws
+  {
+    guard path != Self.moreThanF else { return }
+    let scenario = try Self.scenario(path)
     let statements = scenario.statements.compactMap { statement -> Scenario.Statement? in
       switch statement {
       case .expect(let condition): .control(condition)
@@ -68,55 +69,55 @@ import Testing
     }
     var player = ScenarioPlayer(
       Scenario(title: nil, configuration: scenario.configuration, statements: statements),
-      withRules: true)
+      isControlRun: true)
     try player.play()
     #expect(player.outcomes.contains { !$0.passed })
   }
 
-  @Test(arguments: try RepositoryFiles.ablations())
-  func `each rule demo shows the expected failure while its rule is disabled`(page: String) throws {
-    let scenario = try Self.scenario(page)
+  @Test(arguments: try RepositoryFiles.ruleDemos())
+  func `each rule demo shows the expected failure while its rule is disabled`(path: String) throws {
+    let scenario = try Self.scenario(path)
     var player = ScenarioPlayer(scenario)
     try player.play()
     for outcome in player.outcomes where !outcome.passed {
-      Issue.record("\(page): line \(outcome.line): \(outcome.text): \(outcome.failure ?? "")")
+      Issue.record("\(path): line \(outcome.line): \(outcome.text): \(outcome.failure ?? "")")
     }
     let expected = scenario.statements.count { if case .expect = $0 { true } else { false } }
     #expect(expected >= 1)
     #expect(player.outcomes.count >= expected)
   }
 
-  @Test(arguments: try RepositoryFiles.ablations())
-  func `each rule demo passes its control checks when the rule is enabled`(page: String) throws {
-    let scenario = try Self.scenario(page)
-    var player = ScenarioPlayer(scenario, withRules: true)
+  @Test(arguments: try RepositoryFiles.ruleDemos())
+  func `each rule demo passes its control checks when the rule is enabled`(path: String) throws {
+    let scenario = try Self.scenario(path)
+    var player = ScenarioPlayer(scenario, isControlRun: true)
     try player.play()
     for outcome in player.outcomes where !outcome.passed {
       Issue.record(
-        "\(page), with all rules: line \(outcome.line): \(outcome.text): \(outcome.failure ?? "")")
+        "\(path), with all rules: line \(outcome.line): \(outcome.text): \(outcome.failure ?? "")")
     }
     #expect(!player.outcomes.isEmpty)
     // Two faulty replicas out of four break safety under any rules; that demo's `control` line
     // comes before the second fault.
-    if page != Self.moreThanF { #expect(player.history.world.violations.isEmpty) }
+    if path != Self.moreThanF { #expect(player.history.world.violations.isEmpty) }
   }
 
-  @Test(arguments: try RepositoryFiles.ablations())
+  @Test(arguments: try RepositoryFiles.ruleDemos())
   func `each rule demo has narration and stops, and survives printing and reparsing`(
-    page: String
+    path: String
   ) throws {
-    let scenario = try Self.scenario(page)
-    var said = 0
+    let scenario = try Self.scenario(path)
+    var narrationCount = 0
     var stops = 0
     for statement in scenario.statements {
-      if case .say = statement { said += 1 }
+      if case .say = statement { narrationCount += 1 }
       if case .stop = statement { stops += 1 }
     }
-    #expect(said >= 2)
+    #expect(narrationCount >= 2)
     #expect(stops >= 2)
-    let again = try Scenario(parsing: scenario.text)
-    #expect(again.title == scenario.title)
-    #expect(again.statements == scenario.statements)
-    #expect(again.configuration == scenario.configuration)
+    let reparsed = try Scenario(parsing: scenario.text)
+    #expect(reparsed.title == scenario.title)
+    #expect(reparsed.statements == scenario.statements)
+    #expect(reparsed.configuration == scenario.configuration)
   }
 }

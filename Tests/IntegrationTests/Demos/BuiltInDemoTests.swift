@@ -4,7 +4,7 @@ import Testing
 /// The demos are embedded in the executable, so it needs no data folder.
 @Suite struct `Built-in demos` {
   /// Runs the executable in an empty folder.
-  private func away(_ arguments: String) throws -> (status: Int32, output: String) {
+  private func runInEmptyFolder(_ arguments: String) throws -> (status: Int32, output: String) {
     let scratch = try ScratchDirectory()
     return try Program.shell("cd '\(scratch.path)' && '\(Program.path)' \(arguments)")
   }
@@ -13,30 +13,30 @@ import Testing
     let scratch = try ScratchDirectory()
     let copied = try Program.run("demos --copy '\(scratch.path)/new/folder'")
     #expect(copied.status == 0, "\(copied.output)")
-    let pages =
-      try RepositoryFiles.demos() + RepositoryFiles.exercises() + RepositoryFiles.ablations()
-    for page in pages {
-      let name = page.dropFirst("demos/".count)
+    let demoPaths =
+      try RepositoryFiles.demos() + RepositoryFiles.exercises() + RepositoryFiles.ruleDemos()
+    for path in demoPaths {
+      let name = path.dropFirst("demos/".count)
       #expect(
-        try scratch.text(of: "new/folder/\(name)") == RepositoryFiles.text(of: page), "\(page)")
+        try scratch.text(of: "new/folder/\(name)") == RepositoryFiles.text(of: path), "\(path)")
     }
     let files = try FileManager.default.subpathsOfDirectory(atPath: "\(scratch.path)/new/folder")
-    #expect(files.filter { $0.hasSuffix(".pbft") }.count == pages.count)
-    let listed = try away("demos").output.split(separator: "\n")
-    #expect(listed.count == pages.count)
+    #expect(files.filter { $0.hasSuffix(".pbft") }.count == demoPaths.count)
+    let listed = try runInEmptyFolder("demos").output.split(separator: "\n")
+    #expect(listed.count == demoPaths.count)
   }
 
   @Test func `a demo can be opened by its number, unless a file has that name`() throws {
     for (number, name) in [("6", "6-why-3f-1"), ("exercises/2", "exercises/02-two-and-two")] {
-      let result = try away("outline \(number)")
-      #expect(try result.status == 0 && result.output == away("outline \(name)").output)
+      let result = try runInEmptyFolder("outline \(number)")
+      #expect(try result.status == 0 && result.output == runInEmptyFolder("outline \(name)").output)
     }
-    #expect(try away("outline 99").output.contains("there is no such file or demo"))
+    #expect(try runInEmptyFolder("outline 99").output.contains("there is no such file or demo"))
     let scratch = try ScratchDirectory()
     _ = try scratch.file("title \"Mine\"\nstep\n", "6")
-    let own = try Program.shell(
+    let localFileRun = try Program.shell(
       "cd '\(scratch.path)' && '\(Program.path)' 6 --plain --no-journal </dev/null")
-    #expect(own.output.contains("Mine"), "\(own.output)")
+    #expect(localFileRun.output.contains("Mine"), "\(localFileRun.output)")
   }
 
   @Test func `copying the demos overwrites no existing file`() throws {
@@ -55,11 +55,11 @@ import Testing
     "committed", "demos/rules/committed.pbft",
   ])
   func `a built-in demo opens from any folder, by name or by path`(name: String) throws {
-    let run = try away("run \(name)")
+    let run = try runInEmptyFolder("run \(name)")
     #expect(run.status == 0, "\(run.output)")
     #expect(run.output.contains("expectations held"))
-    #expect(try away("shot \(name) --size 80x24").output.contains(" faulty 0/1 "))
-    let plain = try away(
+    #expect(try runInEmptyFolder("shot \(name) --size 80x24").output.contains(" faulty 0/1 "))
+    let plain = try runInEmptyFolder(
       "--plain < /dev/null; printf 'open \(name)\\n\\n' | '\(Program.path)' --plain")
     #expect(plain.output.contains("opened: demos/"), "\(plain.output)")
     #expect(plain.output.contains("# stop 1 of "), "\(plain.output)")
@@ -78,13 +78,13 @@ import Testing
   }
 
   @Test func `shell completion offers the names of demos`() throws {
-    func offered(_ typed: String) throws -> [Substring] {
-      try away(
+    func completions(_ typed: String) throws -> [Substring] {
+      try runInEmptyFolder(
         "---completion run -- positional@0 2 \(typed.count) pbftscope run '\(typed)'"
       ).output.split(separator: "\n")
     }
-    #expect(try offered("4") == ["4-equivocation"])
-    #expect(try offered("rules/comm") == ["rules/commit-own-ballot", "rules/committed"])
+    #expect(try completions("4") == ["4-equivocation"])
+    #expect(try completions("rules/comm") == ["rules/commit-own-ballot", "rules/committed"])
     let script = try Program.run("--generate-completion-script bash").output
     #expect(script.contains("_pbftscope_soak()") && script.contains("'reconnect'"))
     #expect(!script.contains("…"))
@@ -97,15 +97,17 @@ import Testing
     ("zsh", ["_describe -V subcommand subcommands", #""_pbftscope_${words[1]}""#]),
     ("fish", [#"positional "pbftscope open" -eq 1"#]),
   ])
-  func `each completion script contains the strings that packaging patches`(_ shell: String, _ places: [String])
+  func `each completion script contains the strings that packaging patches`(
+    _ shell: String, _ anchors: [String]
+  )
     throws
   {
     let script = try Program.run("--generate-completion-script \(shell)").output
-    for place in places { #expect(script.contains(place), "\(shell): \(place)") }
+    for anchor in anchors { #expect(script.contains(anchor), "\(shell): \(anchor)") }
   }
 
   @Test func `an unknown demo name gets a hint on how to list the demos`() throws {
-    let result = try away("run 9-nothing")
+    let result = try runInEmptyFolder("run 9-nothing")
     #expect(result.status == 2)
     #expect(result.output.contains("`pbftscope demos` lists the demos"))
   }
@@ -114,13 +116,13 @@ import Testing
 @Suite struct `Running several scenarios in one command` {
   @Test func `running several scenarios exits with the worst of their exit codes`() throws {
     let scratch = try ScratchDirectory()
-    let wrong = try scratch.file("world n=4\nexpect view 7\n", "wrong.pbft")
-    let broken = try scratch.file("nonsense\n", "broken.pbft")
+    let failing = try scratch.file("world n=4\nexpect view 7\n", "wrong.pbft")
+    let unparsable = try scratch.file("nonsense\n", "broken.pbft")
     let both = try Program.run("run 1-normal-case 3-delayed-link")
     #expect(both.status == 0)
     #expect(both.output.split(separator: "\n").count == 2)
-    #expect(try Program.run("run '\(wrong)' 1-normal-case").status == 1)
-    let all = try Program.run("run '\(broken)' '\(wrong)' 1-normal-case")
+    #expect(try Program.run("run '\(failing)' 1-normal-case").status == 1)
+    let all = try Program.run("run '\(unparsable)' '\(failing)' 1-normal-case")
     #expect(all.status == 2)
     #expect(all.output.contains("The normal case"))
   }
@@ -148,7 +150,7 @@ import Testing
     #expect(result.status == 1)
     #expect(result.output.contains("! terminal   there is no terminal to draw on"))
     #expect(result.output.contains("0 saved in ~/.local/state/pbftscope"))
-    let homeless = try Program.shell("env -u HOME -u XDG_STATE_HOME '\(Program.path)' doctor")
-    #expect(homeless.output.contains("! sessions   not saved: neither XDG_STATE_HOME nor HOME"))
+    let withoutHome = try Program.shell("env -u HOME -u XDG_STATE_HOME '\(Program.path)' doctor")
+    #expect(withoutHome.output.contains("! sessions   not saved: neither XDG_STATE_HOME nor HOME"))
   }
 }

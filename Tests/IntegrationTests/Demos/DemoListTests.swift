@@ -2,7 +2,8 @@ import Foundation
 import Testing
 
 @Suite struct `The demo list and help for new users` {
-  @Test func `the demos command lists the core lessons first and each demo once under a topic`() throws
+  @Test func `the demos command lists the core lessons first and each demo once under a topic`()
+    throws
   {
     let lines = try Program.run("demos").output.split(separator: "\n")
     let names = lines.map { String($0.prefix { $0 != " " }) }
@@ -12,7 +13,7 @@ import Testing
         "1-normal-case", "2-primary-crash", "3-delayed-link", "4-equivocation", "9-checkpoints",
       ])
     let files =
-      try RepositoryFiles.demos() + RepositoryFiles.exercises() + RepositoryFiles.ablations()
+      try RepositoryFiles.demos() + RepositoryFiles.exercises() + RepositoryFiles.ruleDemos()
     #expect(names.map { "demos/\($0).pbft" }.sorted() == files.sorted())
     #expect(!topics.contains("Scenarios without a topic"))
     // Each topic is one unbroken run of lines.

@@ -25,22 +25,22 @@ import Testing
     }
     #expect(player.outcomes.count >= 4)
     // Some demos show a violation on purpose, and declare it with `expect violated`.
-    let isMeant = scenario.statements.contains { $0.text.hasPrefix("expect violated") }
-    #expect(isMeant || player.history.world.violations.isEmpty)
+    let expectsViolation = scenario.statements.contains { $0.text.hasPrefix("expect violated") }
+    #expect(expectsViolation || player.history.world.violations.isEmpty)
   }
 
   @Test(arguments: try RepositoryFiles.demos())
   func `each demo has a title, narration and stops`(demo: String) throws {
     let scenario = try Scenario(parsing: RepositoryFiles.text(of: demo))
     #expect(scenario.title != nil)
-    var said = 0
+    var narrationCount = 0
     var stops = 0
     for statement in scenario.statements {
-      if case .say = statement { said += 1 }
-      if case .lesson(.ask) = statement { said += 1 }
+      if case .say = statement { narrationCount += 1 }
+      if case .lesson(.ask) = statement { narrationCount += 1 }
       if statement.isStop { stops += 1 }
     }
-    #expect(said >= 3)
+    #expect(narrationCount >= 3)
     #expect(stops >= 4)
   }
 
@@ -66,9 +66,9 @@ import Testing
   @Test(arguments: try RepositoryFiles.demos())
   func `each demo is unchanged by printing and reparsing`(demo: String) throws {
     let scenario = try Scenario(parsing: RepositoryFiles.text(of: demo))
-    let again = try Scenario(parsing: scenario.text)
-    #expect(again.statements == scenario.statements)
-    #expect(again.configuration == scenario.configuration)
+    let reparsed = try Scenario(parsing: scenario.text)
+    #expect(reparsed.statements == scenario.statements)
+    #expect(reparsed.configuration == scenario.configuration)
   }
 }
 

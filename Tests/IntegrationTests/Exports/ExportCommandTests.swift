@@ -53,7 +53,9 @@ import Testing
     ("1 --format svg -o a.pbft", "reserved for scenarios"),
     ("--course", "expected the folder"), ("1 --course -o site", "--course writes every lesson"),
   ])
-  func `invalid export arguments give a one-line error and write no file`(arguments: String, message: String) throws {
+  func `invalid export arguments give a one-line error and write no file`(
+    arguments: String, message: String
+  ) throws {
     let result = try run("export " + arguments)
     #expect(result.status == 2 && result.output.contains(message), "\(result.output)")
     #expect(result.output.count { $0 == "\n" } == 1)
@@ -80,10 +82,10 @@ import Testing
     _ = try scratch.file(
       "request alice get x\nexpect executed 1\nstop \"a\"\nrun 1s\nback 20\ncrash R1\nname other\nrun 1s\n",
       "a.pbft")
-    let page = try run("export a.pbft -o a.html")
+    let htmlExport = try run("export a.pbft -o a.html")
     #expect(
-      page.status == 0 && page.output.contains("line 2: expected executed 1")
-        && page.output.contains("branch main is left out"))
+      htmlExport.status == 0 && htmlExport.output.contains("line 2: expected executed 1")
+        && htmlExport.output.contains("branch main is left out"))
     let diagram = try run("export a.pbft --format mermaid -o -").output
     #expect(
       diagram.contains("title a (branch main)") && diagram.contains("--branch other exports it")

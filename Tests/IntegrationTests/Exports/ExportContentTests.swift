@@ -19,13 +19,14 @@ import Testing
   @Test(arguments: Seeds.part(0, of: 1, outOf: 12))
   func `the export of a random run has one arrow for each message copy sent`(seed: UInt64) throws {
     let walk = RandomWalk.outcome(of: seed, mixed: true)
-    let known = ReplicationProtocol.allCases[seed % 4 == 0 ? 1 : seed % 4 == 1 ? 2 : 0]
-    var history = History(walk.configuration.playing(known))
+    let replicationProtocol = ReplicationProtocol.allCases[
+      seed % 4 == 0 ? 1 : seed % 4 == 1 ? 2 : 0]
+    var history = History(walk.configuration.adapted(to: replicationProtocol))
     for command in walk.commands where history.step < 300 { _ = try? history.perform(command) }
     let end = min(history.end, 300)
     var sent: [Int: Message.Kind] = [:]
     for event in history.traceEvents(in: 1...end).joined() {
-      switch event.kind.ofEither {
+      switch event.kind.unwrappingTwin {
       case .send(let id, let message, _, _, _), .duplicate(let id, _, let message, _, _, _):
         sent[id] = message.kind
       default: break
@@ -35,8 +36,9 @@ import Testing
     let html = try run.text(.html, "--to \(end) --housekeeping")
     #expect(Set(ExportedRun.arrows(in: html)) == Set(sent.keys), "seed \(seed)")
     #expect(try ExportedRun.page(in: html).steps == Array(0...end), "seed \(seed)")
-    let usual = try run.arrows(.html, "--to \(end)")
-    #expect(!usual.isEmpty && !usual.contains { sent[$0] == .status }, "seed \(seed)")
+    let defaultArrows = try run.arrows(.html, "--to \(end)")
+    #expect(
+      !defaultArrows.isEmpty && !defaultArrows.contains { sent[$0] == .status }, "seed \(seed)")
     for format in [ExportFormat.svg, .mermaid, .plantuml] {
       #expect(try run.fittingText(format, "--to \(end)").contains(exportSignature), "seed \(seed)")
     }
@@ -114,7 +116,9 @@ import Testing
   @Test(arguments: [
     "5-what-if", "15-back-off", "27-the-primary-leaves", "33-no-lie-at-all", "37-a-stale-read",
   ])
-  func `the export of a lesson that switches branches shows each stop at the right step`(demo: String) throws {
+  func `the export of a lesson that switches branches shows each stop at the right step`(
+    demo: String
+  ) throws {
     let run = try ExportedRun(demo: demo)
     let (page, moments) = (try run.page(), try #require(run.model.lesson?.reachedMoments))
     #expect(page.stops == Array(moments.indices) && Set(page.branches).count > 1)
@@ -133,7 +137,9 @@ import Testing
   @Test(arguments: [
     "1-normal-case", "2-primary-crash", "3-delayed-link", "4-equivocation", "9-checkpoints",
   ])
-  func `at each lesson stop, the web page shows the same diagram as the Diagram tab`(demo: String) throws {
+  func `at each lesson stop, the web page shows the same diagram as the Diagram tab`(demo: String)
+    throws
+  {
     let run = try ExportedRun(demo: demo)
     let titles = try run.text(.html).components(separatedBy: "<template id=\"diagram-0-0-")
       .dropFirst().map {
@@ -178,13 +184,13 @@ import Testing
     var record = DiagramSource(History(run.model.world.configuration), at: 0)
     record.follow(run.model.history, at: 1)
     let buffered = (1...run.model.world.copiesSent).map(record.log.states).filter {
-      $0.dropLast().last?.arrow.fate.mark == .kept
+      $0.dropLast().last?.arrow.status.category == .kept
     }
     #expect(!buffered.isEmpty)
-    for track in buffered {
-      let id = track[0].arrow.id
+    for states in buffered {
+      let id = states[0].arrow.id
       let later = try #require(run.model.history.sentMessage(of: id)?.copy(id)?.judgedLater)
-      #expect(track.last?.arrow.fate == .judged(later.finding))
+      #expect(states.last?.arrow.status == .judged(later.finding))
     }
     #expect(try !run.text(.html).contains("Have the class predict"))
   }
@@ -206,7 +212,9 @@ import Testing
     #expect(try run.titles("--seq 40").allSatisfy { $0.hasPrefix("Seq 40 in view") })
   }
 
-  @Test func `stops and notes are exported despite a deleted branch and a shortened recording`() throws {
+  @Test func `stops and notes are exported despite a deleted branch and a shortened recording`()
+    throws
+  {
     let run = try ExportedRun(
       scenario: """
         title ""

@@ -63,7 +63,8 @@ import Testing
     }
   }
 
-  @Test func `plain mode accepts UTF-16 input with code fences and typographic characters`() throws {
+  @Test func `plain mode accepts UTF-16 input with code fences and typographic characters`() throws
+  {
     func output(_ text: String, _ encoding: String.Encoding) throws -> String {
       try Program.shell("'\(Program.path)' --plain < \(try file(text, encoding, "in"))").output
     }

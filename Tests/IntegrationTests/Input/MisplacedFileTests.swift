@@ -7,13 +7,16 @@ import Testing
 
   init() throws { scratch = try ScratchDirectory() }
 
-  private let page = "demos/1-normal-case.pbft"
+  private let scenarioPath = "demos/1-normal-case.pbft"
 
   /// Checks that every command except `reader` rejects the file with an error that contains
   /// `words`.
-  private func check(_ path: String, _ words: [String], but reader: String? = nil) throws {
+  private func expectRejected(_ path: String, _ words: [String], except reader: String? = nil)
+    throws
+  {
     let commands = [
-      path, "run \(path)", "shot \(path)", "diff \(path) \(page)", "diff \(page) \(path)",
+      path, "run \(path)", "shot \(path)", "diff \(path) \(scenarioPath)",
+      "diff \(scenarioPath) \(path)",
       "resume \(path)", "\(path) --without join", "--plain \(path)",
     ]
     for command in commands where reader.map({ !command.hasPrefix($0) }) ?? true {
@@ -31,29 +34,33 @@ import Testing
 
   @Test func `a trace opened as a scenario is identified, and diff is suggested`() throws {
     let path = "\(scratch.path)/x"
-    #expect(try Program.run("run \(page) --trace \(path)").status == 0)
-    try check(path, ["this is a trace", "`pbftscope diff \(path) OTHER`"], but: "diff")
+    #expect(try Program.run("run \(scenarioPath) --trace \(path)").status == 0)
+    try expectRejected(path, ["this is a trace", "`pbftscope diff \(path) OTHER`"], except: "diff")
   }
 
   @Test(arguments: [
     "", "--size 60x18 --ascii", "--page ladder --size 200x60", "--keys +",
     "--size 44x16 --keys '1 c 2 c'",
   ])
-  func `a screenshot opened as a scenario is identified, with advice on viewing it`(options: String) throws {
+  func `a screenshot opened as a scenario is identified, with advice on viewing it`(options: String)
+    throws
+  {
     for (format, words) in [
       ("svg", ["this is an SVG screenshot", "open it in a browser"]),
       ("txt", ["this is a text screenshot", "`cat "]),
     ] {
       let path = "\(scratch.path)/\(format)"
-      #expect(try Program.run("shot \(page) \(options) --format \(format) -o \(path)").status == 0)
-      try check(path, words)
+      #expect(
+        try Program.run("shot \(scenarioPath) \(options) --format \(format) -o \(path)").status == 0
+      )
+      try expectRejected(path, words)
     }
   }
 
   @Test func `resuming a plain scenario fails and suggests opening it instead`() throws {
-    let result = try Program.run("resume \(page)")
+    let result = try Program.run("resume \(scenarioPath)")
     #expect(result.status == 2)
     #expect(result.output.contains("holds no session to resume"), "\(result.output)")
-    #expect(result.output.contains("open it with `pbftscope \(page)`"), "\(result.output)")
+    #expect(result.output.contains("open it with `pbftscope \(scenarioPath)`"), "\(result.output)")
   }
 }

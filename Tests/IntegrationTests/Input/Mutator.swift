@@ -24,7 +24,7 @@ struct Mutator {
     random = SplitMix64(seed)
   }
 
-  mutating func file() -> [UInt8] {
+  mutating func nextFile() -> [UInt8] {
     var bytes = pick(samples)
     for _ in 0...below(3) where !bytes.isEmpty { damage(&bytes) }
     switch below(40) {
@@ -35,17 +35,17 @@ struct Mutator {
   }
 
   private mutating func damage(_ bytes: inout [UInt8]) {
-    let place = below(bytes.count)
+    let index = below(bytes.count)
     let other = pick(samples)
-    let word = Self.run(in: bytes, at: place) { $0 > 0x20 }
-    let line = Self.run(in: bytes, at: place) { $0 != 0x0a }
+    let word = Self.matchingRange(in: bytes, at: index) { $0 > 0x20 }
+    let line = Self.matchingRange(in: bytes, at: index) { $0 != 0x0a }
     switch below(10) {
-    case 0: bytes[place] = UInt8(below(256))
-    case 1: bytes.insert(contentsOf: pick(Self.fragments), at: pick([place, word.lowerBound]))
-    case 2: bytes.removeSubrange(pick([word, line, place..<place + 1]))
-    case 3: bytes[word] = other[Self.run(in: other, at: below(other.count)) { $0 > 0x20 }]
+    case 0: bytes[index] = UInt8(below(256))
+    case 1: bytes.insert(contentsOf: pick(Self.fragments), at: pick([index, word.lowerBound]))
+    case 2: bytes.removeSubrange(pick([word, line, index..<index + 1]))
+    case 3: bytes[word] = other[Self.matchingRange(in: other, at: below(other.count)) { $0 > 0x20 }]
     case 4, 5:
-      let new = other[Self.run(in: other, at: below(other.count)) { $0 != 0x0a }]
+      let new = other[Self.matchingRange(in: other, at: below(other.count)) { $0 != 0x0a }]
       bytes.insert(contentsOf: new + [0x0a], at: line.lowerBound)
     case 6:
       let piece = pick([pick(Self.fragments), bytes[word] + [0x20]])
@@ -53,15 +53,18 @@ struct Mutator {
       bytes.insert(contentsOf: copies.joined().prefix(50_000), at: word.lowerBound)
     default:
       let digits: ClosedRange<UInt8> = 0x30...0x39
-      guard let digit = bytes[place...].firstIndex(where: digits.contains) else { return }
-      bytes[Self.run(in: bytes, at: digit, digits.contains)] = Array(pick(Self.numbers).utf8)[...]
+      guard let digit = bytes[index...].firstIndex(where: digits.contains) else { return }
+      bytes[Self.matchingRange(in: bytes, at: digit, digits.contains)] =
+        Array(pick(Self.numbers).utf8)[...]
     }
   }
 
   /// Returns the range of consecutive bytes around `index` that all pass `test`.
-  private static func run(in bytes: [UInt8], at place: Int, _ test: (UInt8) -> Bool) -> Range<Int> {
-    let start = bytes[..<place].lastIndex { !test($0) }.map { $0 + 1 } ?? 0
-    return start..<(bytes[place...].firstIndex { !test($0) } ?? bytes.count)
+  private static func matchingRange(in bytes: [UInt8], at index: Int, _ test: (UInt8) -> Bool)
+    -> Range<Int>
+  {
+    let start = bytes[..<index].lastIndex { !test($0) }.map { $0 + 1 } ?? 0
+    return start..<(bytes[index...].firstIndex { !test($0) } ?? bytes.count)
   }
 
   private mutating func below(_ bound: Int) -> Int { Int.random(in: 0..<bound, using: &random) }

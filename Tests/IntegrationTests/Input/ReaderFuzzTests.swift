@@ -22,14 +22,14 @@ import Testing
   private func fuzz(_ samples: [String], count: Int, read: ([UInt8], UInt64) -> Bool) {
     let samples = samples.map { Array($0.utf8) }
     let start = ContinuousClock.now
-    let isSingle = Seeds.chosen != nil && Self.seconds == nil
+    let isSingle = Seeds.fromEnvironment != nil && Self.seconds == nil
     var (tried, accepted) = (0, 0)
     while Self.seconds.map({ start.duration(to: .now) < .seconds($0) }) ?? (tried < count) {
-      let seed = (Seeds.chosen ?? 1) + UInt64(tried)
+      let seed = (Seeds.fromEnvironment ?? 1) + UInt64(tried)
       tried += 1
       if Self.seconds != nil { FileHandle.standardError.write(Data("PBFT_SEED=\(seed)\n".utf8)) }
       var mutator = Mutator(samples, seed: seed)
-      let file = mutator.file()
+      let file = mutator.nextFile()
       if isSingle { FileHandle.standardError.write(Data(file)) }
       if read(file, seed) { accepted += 1 }
       if isSingle { return }
@@ -40,7 +40,7 @@ import Testing
 
   @Test func fuzzScenarios() throws {
     let samples = try
-      (RepositoryFiles.demos() + RepositoryFiles.exercises() + RepositoryFiles.ablations()).map(
+      (RepositoryFiles.demos() + RepositoryFiles.exercises() + RepositoryFiles.ruleDemos()).map(
         RepositoryFiles.text)
     fuzz(samples, count: 120) { bytes, seed in
       guard var scenario = try? Scenario(parsing: DecodedText(bytes).text) else { return false }
@@ -67,7 +67,7 @@ import Testing
   @Test func fuzzSessions() throws {
     let released = try ["4009fe6", "07f9d94"].flatMap { release in
       let folder = "Tests/Released/\(release)/sessions"
-      return try RepositoryFiles.folders(in: folder).map {
+      return try RepositoryFiles.entryNames(in: folder).map {
         try RepositoryFiles.text(of: "\(folder)/\($0)")
       }
     }
@@ -102,7 +102,7 @@ import Testing
       }
       return try Exercise(Scenario(parsing: lines.joined(separator: "\n")))
     }
-    let rules = try RepositoryFiles.ablations().map {
+    let rules = try RepositoryFiles.ruleDemos().map {
       try Scenario(parsing: RepositoryFiles.text(of: $0)).commands
     }
     let samples =
@@ -112,7 +112,7 @@ import Testing
     fuzz(samples, count: 60) { bytes, seed in
       let exercise = exercises[Int(seed % UInt64(exercises.count))]
       let grade = exercise.grade(Submission("anna", bytes: bytes, in: exercise.history.world))
-      if !(0...grade.mostPoints).contains(grade.points) { fail("\(grade.points) points", seed) }
+      if !(0...grade.maxPoints).contains(grade.points) { fail("\(grade.points) points", seed) }
       return grade.problem == nil
     }
   }

@@ -6,7 +6,7 @@ import Simulation
 import Testing
 
 @Suite struct `Text in any writing system, in output files` {
-  static let page = "Tests/ScreensTests/Golden/texts.pbft"
+  static let scenarioPath = "Tests/ScreensTests/Golden/texts.pbft"
 
   /// Returns whether the text is in Unicode's composed normal form (NFC).
   private func isComposed(_ text: String) -> Bool {
@@ -15,17 +15,17 @@ import Testing
 
   @Test func `Unicode text appears unchanged in plain output and in the trace`() throws {
     let scratch = try ScratchDirectory()
-    let told = try Program.run("run \(Self.page) --plain --trace \(scratch.path)/x.jsonl")
+    let result = try Program.run("run \(Self.scenarioPath) --plain --trace \(scratch.path)/x.jsonl")
     let trace = try scratch.text(of: "x.jsonl")
 
-    #expect(told.status == 0 && isComposed(told.output) && isComposed(trace))
-    #expect(told.output.contains(#"alice/1  put "键" "值😀é""#))
-    #expect(told.output.contains("שָׁלוֹם עולם (12), مرحبا."))
+    #expect(result.status == 0 && isComposed(result.output) && isComposed(trace))
+    #expect(result.output.contains(#"alice/1  put "键" "值😀é""#))
+    #expect(result.output.contains("שָׁלוֹם עולם (12), مرحبا."))
     #expect(trace.contains(#""operation":"append שם שלום""#))
   }
 
   @Test func `Unicode text survives saving and loading a session`() throws {
-    let scenario = try Scenario(parsing: RepositoryFiles.text(of: Self.page))
+    let scenario = try Scenario(parsing: RepositoryFiles.text(of: Self.scenarioPath))
     var player = ScenarioPlayer(scenario)
     try player.play()
     let session = SessionWriter.file(scenario, player.history, reached: [], program: "0.1")
@@ -35,19 +35,19 @@ import Testing
     #expect(isComposed(session))
     #expect(loaded.history.world == player.history.world)
     #expect(loaded.history.branches.map(\.name) == ["主崩溃"])
-    let again = SessionWriter.file(loaded.scenario, loaded.history, reached: [], program: "0.1")
-    #expect(again.utf8.elementsEqual(session.utf8))
+    let resaved = SessionWriter.file(loaded.scenario, loaded.history, reached: [], program: "0.1")
+    #expect(resaved.utf8.elementsEqual(session.utf8))
   }
 
   @Test(arguments: ["cluster", "ladder", "message", "timeline", "start"])
-  func `Unicode text in an SVG screenshot is placed at the right columns`(page: String) throws {
+  func `Unicode text in an SVG screenshot is placed at the right columns`(tab: String) throws {
     let scratch = try ScratchDirectory()
-    let shot = "shot \(Self.page) --stop 1 --size 100x28 --page \(page)"
+    let shot = "shot \(Self.scenarioPath) --stop 1 --size 100x28 --page \(tab)"
     let rows = try Program.run(shot).output.split(separator: "\n", omittingEmptySubsequences: false)
     #expect(try Program.run("\(shot) -o \(scratch.path)/x.svg").status == 0)
-    let picture = try scratch.text(of: "x.svg")
+    let svg = try scratch.text(of: "x.svg")
 
-    let words = picture.matches(
+    let words = svg.matches(
       of: #/<text x="(\d+)" y="(\d+)"(?: textLength="(\d+)")?[^>]*>([^<]*)</text>/#)
     #expect(words.contains { $0.output.4.contains("主") })
     for word in words {

@@ -18,34 +18,34 @@ struct CatalogueExamples: Hashable, Sendable {
   subscript(topic: Reason.Topic) -> String? { reasons[topic] }
 
   /// Records the rule result in a trace event, if it has one.
-  mutating func note(_ traceEvent: TraceEvent, _ formatter: EventFormatter) {
-    guard let (finding, kind) = traceEvent.kind.decision else { return }
-    note(finding, of: kind, formatter)
+  mutating func record(_ traceEvent: TraceEvent, _ formatter: EventFormatter) {
+    guard let (result, kind) = traceEvent.kind.decision else { return }
+    record(result, of: kind, formatter)
   }
 
   /// Records a rule result and every result that it implies.
-  mutating func note(
-    _ finding: RuleResult, of kind: Message.Kind? = nil, _ formatter: EventFormatter
+  mutating func record(
+    _ result: RuleResult, of kind: Message.Kind? = nil, _ formatter: EventFormatter
   ) {
-    finding.conclusions(of: kind) { told in
+    result.conclusions(of: kind) { conclusion in
       // For a rule that other protocols share with PBFT the example comes from PBFT.
-      guard formatter.protocol == .pbft || !told.rule.isOf(.pbft) else { return }
-      let key = RuleResult(told.rule, told.verdict)
-      if verdicts[key] == nil { verdicts[key] = formatter.sentence(told) }
+      guard formatter.protocol == .pbft || !conclusion.rule.applies(to: .pbft) else { return }
+      let key = RuleResult(conclusion.rule, conclusion.verdict)
+      if verdicts[key] == nil { verdicts[key] = formatter.sentence(conclusion) }
     }
   }
 
   /// Records a reason for waiting and, recursively, its causes.
-  mutating func note(_ reason: Reason, _ formatter: EventFormatter) {
+  mutating func record(_ reason: Reason, _ formatter: EventFormatter) {
     let topic = reason.fact.topic
     let outsidePBFT: [Reason.Topic] = [
       .recovering, .election, .primaryRecovers, .primarySteppedDown,
     ]
     guard formatter.protocol == .pbft || outsidePBFT.contains(topic) else {
-      for cause in reason.causes { note(cause, formatter) }
+      for cause in reason.causes { record(cause, formatter) }
       return
     }
-    if reasons[topic] == nil { reasons[topic] = formatter.head(Reason(reason.fact)) }
-    for cause in reason.causes { note(cause, formatter) }
+    if reasons[topic] == nil { reasons[topic] = formatter.headline(Reason(reason.fact)) }
+    for cause in reason.causes { record(cause, formatter) }
   }
 }

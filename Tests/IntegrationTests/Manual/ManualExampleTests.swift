@@ -81,7 +81,7 @@ import Testing
           for character in ":" + line { _ = model.update(.key(.character(character))) }
           // A command about files is handed to the executable.
           guard model.update(.key(.enter)) == .none else { return true }
-          return model.isPromptOpen == false && model.notice?.isRefusal != true
+          return model.isPromptOpen == false && model.notice?.isError != true
         }
       }
     }

@@ -42,7 +42,7 @@ import Testing
     let table = index.text.drop { $0 != "|" }.replacing("](", with: "](\(ManualPage.folder)/")
     #expect(try ManualPage(path: "README.md").text.hasSuffix(table))
     let linked = try Set(ManualPage.all().flatMap(\.links).map { String($0.prefix { $0 != "#" }) })
-    for name in try RepositoryFiles.folders(in: ManualPage.folder) where name != "Manual.md" {
+    for name in try RepositoryFiles.entryNames(in: ManualPage.folder) where name != "Manual.md" {
       #expect(linked.contains(name), "\(name)")
     }
   }
@@ -50,16 +50,16 @@ import Testing
   @Test func `every source file that the manual names exists`() throws {
     let files =
       try RepositoryFiles.swiftFiles(in: "Sources") + RepositoryFiles.swiftFiles(in: "Tests")
-    var named = 0
+    var mentionCount = 0
     for page in try Self.pages() {
       // Match file names such as `Slot.swift`, and test names such as `RestartTests`.
       for match in page.text.matches(of: #/`([\w+]+)(\.swift)?`/#)
       where match.output.2 != nil || match.output.1.hasSuffix("Tests") {
-        named += 1
+        mentionCount += 1
         let name = "/\(match.output.1).swift"
         #expect(files.contains { $0.hasSuffix(name) }, "\(page): \(name)")
       }
     }
-    #expect(named > 60)
+    #expect(mentionCount > 60)
   }
 }

@@ -51,16 +51,16 @@ struct ManualPage: CustomStringConvertible, Sendable {
 
   var exampleRows: [Row] {
     let scenarios = blocks("pbft")
-    var (rows, section, seen, isInTable) = ([Row](), "", 0, false)
+    var (rows, section, scenarioCount, isInTable) = ([Row](), "", 0, false)
     for line in text.components(separatedBy: "\n") {
       if line.hasPrefix("## ") { section = String(line.dropFirst(3)) }
-      if line == "```pbft" { seen += 1 }
+      if line == "```pbft" { scenarioCount += 1 }
       if isInTable, line.hasPrefix("| ") {
         let cells = line.dropLast(2).components(separatedBy: " | ")
         rows.append(
           Row(
             section: section, syntax: Self.codeSpans(cells[0]),
-            lines: Self.codeSpans(cells[cells.count - 1]), setUp: scenarios[seen - 1]))
+            lines: Self.codeSpans(cells[cells.count - 1]), setUp: scenarios[scenarioCount - 1]))
       }
       isInTable = line.hasSuffix("| Example |") || (isInTable && line.hasPrefix("|"))
     }

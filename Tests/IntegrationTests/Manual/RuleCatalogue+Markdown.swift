@@ -13,7 +13,7 @@ extension RuleCatalogue {
     lines += rules(examples, scenarios)
     lines += invariants
     lines += reasons(examples)
-    lines += misconducts
+    lines += byzantineBehaviours
     return lines.joined(separator: "\n") + "\n"
   }
 
@@ -64,8 +64,12 @@ extension RuleCatalogue {
         rule.sentence, "",
       ]
       lines += Self.examples(of: rule, examples)
-      if let reason = rule.cannotBeOff { lines.append("- Cannot be disabled because \(reason).") }
-      if let belt = rule.belt { lines.append("- Redundant because \(belt).") }
+      if let reason = rule.reasonCannotBeDisabled {
+        lines.append("- Cannot be disabled because \(reason).")
+      }
+      if let redundancyReason = rule.redundancyReason {
+        lines.append("- Redundant because \(redundancyReason).")
+      }
       for scenario in scenarios where isAbout(rule, scenario) {
         lines.append("- Demo without this rule: `\(scenario)`.")
       }
@@ -76,11 +80,11 @@ extension RuleCatalogue {
   private static func examples(of rule: Rule, _ examples: CatalogueExamples) -> [String] {
     var lines: [String] = []
     if let settings = rule.enablingSettings { lines.append("- Used only with \(settings).") }
-    if let kinds = kinds(passing: rule) { lines.append("- Applies to \(kinds).") }
+    if let kinds = messageKinds(checkedBy: rule) { lines.append("- Applies to \(kinds).") }
     for verdict in [Verdict.accepted, .kept, .refused, .notYet, .nothingNew] {
-      guard let told = examples[rule, verdict] else { continue }
+      guard let example = examples[rule, verdict] else { continue }
       let label: String = verdict.label
-      lines.append("- " + capitalised(told.hasPrefix(label) ? told : "\(label): \(told)"))
+      lines.append("- " + capitalised(example.hasPrefix(label) ? example : "\(label): \(example)"))
     }
     return lines
   }
@@ -92,7 +96,7 @@ extension RuleCatalogue {
     ]
     for invariant in Invariant.allCases {
       lines.append(
-        "- `\(invariant.name)` (\(invariant.source.phrase)): \(invariant.sentence)")
+        "- `\(invariant.name)` (\(invariant.source.phrase)): \(invariant.statement)")
     }
     return lines
   }
@@ -108,16 +112,16 @@ extension RuleCatalogue {
     return lines
   }
 
-  private static var misconducts: [String] {
+  private static var byzantineBehaviours: [String] {
     var lines = [
       "", "## Byzantine behaviours", "",
       "Give a replica one of these behaviours with `misbehave`, as in `misbehave R0 wrong-digest`.",
     ]
     for role in FaultKind.Role.allCases {
       lines += ["", "### \(heading(role))", ""]
-      for kind in FaultKind.allCases where kind.isOf(.pbft) && kind.role == role {
+      for kind in FaultKind.allCases where kind.applies(to: .pbft) && kind.role == role {
         lines.append(
-          "- `\(kind.word)`\(kind.needsMACs ? " (with `auth=macs`)" : ""): The replica \(kind.sentence)."
+          "- `\(kind.keyword)`\(kind.needsMACs ? " (with `auth=macs`)" : ""): The replica \(kind.explanation)."
         )
       }
     }

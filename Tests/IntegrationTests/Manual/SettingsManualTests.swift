@@ -4,25 +4,25 @@ import Screens
 import Testing
 
 @Suite struct `The manual's Settings page` {
-  static let name = "Sources/pbftscope/Manual.docc/Settings.md"
+  static let path = "Sources/pbftscope/Manual.docc/Settings.md"
   private static let heading = "## Actions\n"
 
   @Test func `the manual's example settings file parses without errors`() throws {
-    let parts = try RepositoryFiles.text(of: Self.name).components(separatedBy: "```")
-    let wishes = DisplayPreferences(parsing: try #require(parts.dropFirst().first))
-    #expect(wishes.parseErrors == [])
-    #expect(wishes.theme == Themes.light && wishes.pace == .slow)
+    let parts = try RepositoryFiles.text(of: Self.path).components(separatedBy: "```")
+    let preferences = DisplayPreferences(parsing: try #require(parts.dropFirst().first))
+    #expect(preferences.parseErrors == [])
+    #expect(preferences.theme == Themes.light && preferences.pace == .slow)
   }
 
   @Test func `the manual lists every key action in the key table`() throws {
-    let written = try RepositoryFiles.text(of: Self.name)
+    let written = try RepositoryFiles.text(of: Self.path)
     let start = try #require(written.range(of: Self.heading))
-    let page = String(written[..<start.upperBound]) + Self.deeds
-    try expectGolden(page, at: Self.name)
+    let page = String(written[..<start.upperBound]) + Self.actionList
+    try expectGolden(page, at: Self.path)
   }
 
   /// A Markdown list of every key action, with its keys and its help text.
-  private static var deeds: String {
+  private static var actionList: String {
     KeyBinding.Group.allCases.compactMap { group in
       let lines = KeyTable.table.filter { $0.group == group }.compactMap { entry in
         entry.name.map { "- `\($0)`, \(keys(entry)): \(entry.help).\n" }

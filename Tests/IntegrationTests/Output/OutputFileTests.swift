@@ -4,147 +4,157 @@ import Testing
 /// Tests every option that writes a file against each kind of target that may already exist.
 @Suite struct `Writing output files` {
   private let scratch: ScratchDirectory
-  private let page: String
+  private let scenarioPath: String
 
   init() throws {
     scratch = try ScratchDirectory()
-    page = try scratch.file(Self.text)
+    scenarioPath = try scratch.file(Self.text)
   }
 
   private static let text = "world seed=1\nrequest alice append x a\nstep 3\n"
 
   /// A kind of output file, with the command that writes it and the text that it starts with.
-  enum Way: CaseIterable {
-    case trace, svg, picture, save
+  enum OutputKind: CaseIterable {
+    case trace, svg, textScreenshot, save
 
-    func command(_ page: String, _ target: String) -> String {
+    func command(_ scenarioPath: String, _ target: String) -> String {
       let program = "'\(Program.path)'"
       return switch self {
-      case .trace: "\(program) run '\(page)' --trace '\(target)'"
-      case .svg: "\(program) shot '\(page)' --format svg -o '\(target)'"
-      case .picture: "\(program) shot '\(page)' --format txt -o '\(target)'"
+      case .trace: "\(program) run '\(scenarioPath)' --trace '\(target)'"
+      case .svg: "\(program) shot '\(scenarioPath)' --format svg -o '\(target)'"
+      case .textScreenshot: "\(program) shot '\(scenarioPath)' --format txt -o '\(target)'"
       case .save:
-        "( printf 'step\\nsave \"%s\"\\n' '\(target)' | \(program) --plain --no-journal '\(page)' )"
+        "( printf 'step\\nsave \"%s\"\\n' '\(target)' | \(program) --plain --no-journal '\(scenarioPath)' )"
       }
     }
 
-    var beginning: String {
+    var expectedPrefix: String {
       switch self {
       case .trace: "{\"format\":\"pbftscope-trace\""
       case .svg: "<svg "
-      case .picture: " PBFTScope "
+      case .textScreenshot: " PBFTScope "
       case .save: "world n=4"
       }
     }
 
     /// The exit code when writing is refused: 2 for a command-line option, but 0 for `save`, after
     /// which the session continues.
-    var refusal: Int32 { self == .save ? 0 : 2 }
+    var exitCodeOnError: Int32 { self == .save ? 0 : 2 }
   }
 
   private func path(_ name: String) -> String { "\(scratch.path)/\(name)" }
 
-  private func write(_ way: Way, _ target: String) throws -> (status: Int32, output: String) {
-    try Program.shell(way.command(page, target))
+  private func write(_ kind: OutputKind, _ target: String) throws -> (status: Int32, output: String)
+  {
+    try Program.shell(kind.command(scenarioPath, target))
   }
 
   /// Returns the names in the scratch directory, so that tests can check that no partial file is
   /// left.
-  private func names() throws -> [String] {
+  private func fileNames() throws -> [String] {
     try FileManager.default.contentsOfDirectory(atPath: scratch.path).sorted()
   }
 
-  @Test(arguments: Way.allCases)
-  func `a new file is created, directly or through a chain of symbolic links`(way: Way) throws {
+  @Test(arguments: OutputKind.allCases)
+  func `a new file is created, directly or through a chain of symbolic links`(kind: OutputKind)
+    throws
+  {
     try FileManager.default.createSymbolicLink(
       atPath: path("link"), withDestinationPath: "other link")
     try FileManager.default.createSymbolicLink(
       atPath: path("other link"), withDestinationPath: path("linked"))
     for (target, name) in [("new", "new"), ("link", "linked")] {
-      let result = try write(way, path(target))
+      let result = try write(kind, path(target))
       #expect(result.status == 0, "\(result.output)")
       #expect(!result.output.contains("replaced"), "\(result.output)")
-      #expect(try scratch.text(of: name).hasPrefix(way.beginning))
+      #expect(try scratch.text(of: name).hasPrefix(kind.expectedPrefix))
     }
-    #expect(try names() == ["link", "linked", "new", "other link", "page.pbft"])
+    #expect(try fileNames() == ["link", "linked", "new", "other link", "page.pbft"])
   }
 
-  @Test(arguments: [Way.trace, .svg, .picture])
+  @Test(arguments: [OutputKind.trace, .svg, .textScreenshot])
   func `replacing a file keeps its mode and symbolic links, and is reported`(
-    way: Way
+    kind: OutputKind
   ) throws {
     let old = try scratch.file("what was there", "old")
     chmod(old, 0o640)
     try FileManager.default.createSymbolicLink(atPath: path("link"), withDestinationPath: "old")
-    let result = try write(way, path("link"))
+    let result = try write(kind, path("link"))
     #expect(result.status == 0)
     #expect(
       result.output.contains("pbftscope: \(path("link")) replaced 14 bytes"), "\(result.output)")
-    #expect(try scratch.text(of: "old").hasPrefix(way.beginning))
+    #expect(try scratch.text(of: "old").hasPrefix(kind.expectedPrefix))
     let mode = try FileManager.default.attributesOfItem(atPath: old)[.posixPermissions] as? Int
     #expect(mode == 0o640)
     #expect(try FileManager.default.destinationOfSymbolicLink(atPath: path("link")) == "old")
   }
 
-  @Test(arguments: Way.allCases)
-  func `the input file is never overwritten, even through a link or another path`(way: Way) throws {
-    try FileManager.default.linkItem(atPath: page, toPath: path("hard"))
-    try FileManager.default.createSymbolicLink(atPath: path("soft"), withDestinationPath: page)
-    for target in [page, path("hard"), path("soft"), "\(scratch.path)/./page.pbft"] {
-      let result = try write(way, target)
-      #expect(result.status == way.refusal, "\(target): \(result.output)")
+  @Test(arguments: OutputKind.allCases)
+  func `the input file is never overwritten, even through a link or another path`(kind: OutputKind)
+    throws
+  {
+    try FileManager.default.linkItem(atPath: scenarioPath, toPath: path("hard"))
+    try FileManager.default.createSymbolicLink(
+      atPath: path("soft"), withDestinationPath: scenarioPath)
+    for target in [scenarioPath, path("hard"), path("soft"), "\(scratch.path)/./page.pbft"] {
+      let result = try write(kind, target)
+      #expect(result.status == kind.exitCodeOnError, "\(target): \(result.output)")
       #expect(
         result.output.contains(
-          way == .save
+          kind == .save
             ? "already exists"
-            : target == page ? "this is the input file" : "the same file as the input"))
+            : target == scenarioPath ? "this is the input file" : "the same file as the input"))
       #expect(try scratch.text(of: "page.pbft") == Self.text)
     }
-    #expect(try names() == ["hard", "page.pbft", "soft"])
+    #expect(try fileNames() == ["hard", "page.pbft", "soft"])
   }
 
-  @Test(arguments: Way.allCases)
-  func `the journal of a running pbftscope is never overwritten`(way: Way) throws {
+  @Test(arguments: OutputKind.allCases)
+  func `the journal of a running pbftscope is never overwritten`(kind: OutputKind) throws {
     let journal = try scratch.file("what was done", "journal.pbft")
     let descriptor = open(journal, O_RDWR)
     defer { close(descriptor) }
     try #require(flock(descriptor, LOCK_EX | LOCK_NB) == 0)
-    let result = try write(way, journal)
-    #expect(result.status == way.refusal)
+    let result = try write(kind, journal)
+    #expect(result.status == kind.exitCodeOnError)
     #expect(result.output.contains("the journal of a running pbftscope"), "\(result.output)")
     #expect(try scratch.text(of: "journal.pbft") == "what was done")
   }
 
-  @Test(arguments: Way.allCases)
-  func `a directory or unwritable target is reported and leaves no file behind`(way: Way) throws {
+  @Test(arguments: OutputKind.allCases)
+  func `a directory or unwritable target is reported and leaves no file behind`(kind: OutputKind)
+    throws
+  {
     for target in [scratch.path, "/nowhere/x", "/proc/x", "/dev/full"] {
-      let result = try write(way, target)
-      #expect(result.status == way.refusal, "\(target): \(result.output)")
+      let result = try write(kind, target)
+      #expect(result.status == kind.exitCodeOnError, "\(target): \(result.output)")
       #expect(result.output.contains("\(target)"), "\(result.output)")
     }
-    #expect(try names() == ["page.pbft"])
+    #expect(try fileNames() == ["page.pbft"])
   }
 
-  @Test(arguments: [Way.trace, .svg, .picture])
-  func `output can be written to pipes and devices without replacing them`(way: Way) throws {
+  @Test(arguments: [OutputKind.trace, .svg, .textScreenshot])
+  func `output can be written to pipes and devices without replacing them`(kind: OutputKind) throws
+  {
     let fifo = path("fifo")
     try #require(mkfifo(fifo, 0o600) == 0)
     let piped = try Program.shell(
-      "( cat '\(fifo)' > '\(path("got"))' & \(way.command(page, fifo)); wait )")
+      "( cat '\(fifo)' > '\(path("got"))' & \(kind.command(scenarioPath, fifo)); wait )")
     #expect(piped.status == 0, "\(piped.output)")
-    let got = try scratch.text(of: "got")
-    #expect(got.hasPrefix(way.beginning))
+    let pipedOutput = try scratch.text(of: "got")
+    #expect(pipedOutput.hasPrefix(kind.expectedPrefix))
     var status = stat()
     #expect(stat(fifo, &status) == 0 && status.st_mode & S_IFMT == S_IFIFO)
 
-    #expect(try write(way, "/dev/null").status == 0)
+    #expect(try write(kind, "/dev/null").status == 0)
     // With /dev/stdout as the target, stdout carries nothing else, whether it is a pipe or a file.
-    let pipe = try Program.shell("( \(way.command(page, "/dev/stdout")) 2> /dev/null | cat )")
-    #expect(pipe.output == got)
+    let pipe = try Program.shell(
+      "( \(kind.command(scenarioPath, "/dev/stdout")) 2> /dev/null | cat )")
+    #expect(pipe.output == pipedOutput)
     let file = try Program.shell(
-      "( \(way.command(page, "/dev/stdout")) > '\(path("out"))' 2> /dev/null )")
+      "( \(kind.command(scenarioPath, "/dev/stdout")) > '\(path("out"))' 2> /dev/null )")
     #expect(file.status == 0)
-    #expect(try scratch.text(of: "out") == got)
+    #expect(try scratch.text(of: "out") == pipedOutput)
   }
 
   @Test func `an invalid scenario leaves an existing trace file unchanged`() throws {
@@ -155,7 +165,7 @@ import Testing
       #expect(result.status == 2)
       #expect(try scratch.text(of: "old.jsonl") == "an older trace")
     }
-    #expect(try names() == ["old.jsonl", "page.pbft", "wrong.pbft"])
+    #expect(try fileNames() == ["old.jsonl", "page.pbft", "wrong.pbft"])
   }
 
   @Test(arguments: ["TERM", "HUP", "KILL"])
@@ -168,15 +178,17 @@ import Testing
         + "kill -\(signal) $running; wait $running )")
     #expect(result.status > 128, "\(result.output)")
     #expect(try scratch.text(of: "old.jsonl") == "an older trace")
-    if signal != "KILL" { #expect(try names() == ["long.pbft", "old.jsonl", "page.pbft"]) }
+    if signal != "KILL" { #expect(try fileNames() == ["long.pbft", "old.jsonl", "page.pbft"]) }
   }
 
-  @Test(arguments: Way.allCases)
-  func `exceeding the file size limit is reported and leaves no partial file`(way: Way) throws {
+  @Test(arguments: OutputKind.allCases)
+  func `exceeding the file size limit is reported and leaves no partial file`(kind: OutputKind)
+    throws
+  {
     let result = try Program.shell(
-      "( ulimit -f 0; \(way.command(page, path("big"))) | cat )")
+      "( ulimit -f 0; \(kind.command(scenarioPath, path("big"))) | cat )")
     #expect(result.output.contains("big: the output is incomplete"), "\(result.output)")
-    #expect(try names() == ["page.pbft"])
+    #expect(try fileNames() == ["page.pbft"])
   }
 
   @Test func `soak saves its scenario under a new name instead of overwriting one`() throws {
@@ -189,7 +201,7 @@ import Testing
       return String(try #require(name?.output.1, "\(result.output)"))
     }
     let first = try soak("1")
-    #expect(try names() == ["page.pbft", first])
+    #expect(try fileNames() == ["page.pbft", first])
     let text = try scratch.text(of: first)
     let seed = String(first.dropFirst(5).dropLast(5))
     #expect(try soak(seed) == "soak-\(seed)-2.pbft")

@@ -31,7 +31,7 @@ import Testing
   }
 
   @Test func `every screenshot file is listed and is used in the README or the manual`() throws {
-    let files = try RepositoryFiles.folders(in: "demos/pictures").filter { $0.hasSuffix(".svg") }
+    let files = try RepositoryFiles.entryNames(in: "demos/pictures").filter { $0.hasSuffix(".svg") }
     let names = try Self.list().map { "\($0.name).svg" }
     #expect(files == names.sorted())
     let texts = try RepositoryFiles.manual().map { try RepositoryFiles.text(of: $0) }.joined()
@@ -58,10 +58,10 @@ import Testing
 
   @Test func `a screenshot can show any step and tab`() throws {
     let demo = "demos/2-primary-crash.pbft"
-    for at in ["0", "57", "end"] {
-      let result = try Program.run("shot \(demo) --at \(at) --page lad --ascii")
+    for step in ["0", "57", "end"] {
+      let result = try Program.run("shot \(demo) --at \(step) --page lad --ascii")
       #expect(result.status == 0)
-      #expect(result.output.contains(" \(at == "end" ? "221" : at)/221 "), "\(at)")
+      #expect(result.output.contains(" \(step == "end" ? "221" : step)/221 "), "\(step)")
       #expect(result.output.unicodeScalars.allSatisfy { $0.isASCII })
     }
     // A window opened with `--keys` appears in the screenshot too.
@@ -78,11 +78,11 @@ import Testing
     ("--keys foo", "there is no key \"foo\""), ("-o /nowhere/x.svg", "/nowhere/x.svg"),
   ])
   func `invalid screenshot options give a one-line error with the valid values`(
-    arguments: String, part: String
+    arguments: String, expectedText: String
   ) throws {
     let result = try Program.run("shot demos/2-primary-crash.pbft \(arguments)")
     #expect(result.status == 2, "\(result.output)")
-    #expect(result.output.contains(part), "\(result.output)")
+    #expect(result.output.contains(expectedText), "\(result.output)")
     #expect(result.output.split(separator: "\n").count == 1, "\(result.output)")
   }
 }
@@ -137,13 +137,13 @@ import Testing
   }
 
   @Test func `glyphs that some fonts lack are drawn as shapes, not as text`() {
-    let written: Set<Unicode.Scalar> = ["≠", "…", "≤", "≥"]
+    let textGlyphs: Set<Unicode.Scalar> = ["≠", "…", "≤", "≥"]
     let others = Array("□⊘▪┆┊▐▀▄▒◇╸╷⠁⣿".unicodeScalars)
     let sets: [Any] = [Glyphs.unicode, Glyphs.unicode.light, Glyphs.unicode.heavy]
-    let all = sets.flatMap { Mirror(reflecting: $0).children }.compactMap {
+    let builtInGlyphs = sets.flatMap { Mirror(reflecting: $0).children }.compactMap {
       $0.value as? Unicode.Scalar
     }
-    for glyph in all + others where !written.contains(glyph) {
+    for glyph in builtInGlyphs + others where !textGlyphs.contains(glyph) {
       #expect(!svg(buffer([String(Character(glyph))])).contains("<text"), "\(glyph)")
     }
   }
@@ -153,8 +153,8 @@ import Testing
     let theme = try #require(Themes.named(name))
     let picture = buffer(["R1 ● 2/2", "░█▌", "►──◄"], Style(.prepare))
     #expect(svg(picture, theme: theme) == svg(picture, theme: theme))
-    let ink = theme.attributes(for: Style(.prepare), depth: .indexed256)
-    guard case .index(let index) = ink.foreground else {
+    let attributes = theme.attributes(for: Style(.prepare), depth: .indexed256)
+    guard case .index(let index) = attributes.foreground else {
       #expect(name == "mono")
       return
     }

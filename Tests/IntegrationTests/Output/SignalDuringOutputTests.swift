@@ -9,7 +9,7 @@
   @Suite(.enabled(if: FileManager.default.fileExists(atPath: "/proc/sys/fs/dir-notify-enable")))
   struct `A signal during output` {
     /// The values of `DN_MODIFY` and `DN_CREATE`, which Glibc does not export to Swift.
-    enum Moment: Int32, CaseIterable {
+    enum FileEvent: Int32, CaseIterable {
       case firstWrite = 2
       case creation = 4
     }
@@ -21,22 +21,24 @@
       arguments: [
         "run \"$SCENARIO\" --trace out.jsonl", "shot \"$SCENARIO\" -o out.svg",
         "--plain --no-journal \"$SCENARIO\"",
-      ], Moment.allCases)
-    func `a SIGTERM while writing output leaves no temporary file`(arguments: String, moment: Moment) throws {
-      let folder = try runUntilSignalled(arguments, typing: "save out.pbft\n", at: moment)
+      ], FileEvent.allCases)
+    func `a SIGTERM while writing output leaves no temporary file`(
+      arguments: String, event: FileEvent
+    ) throws {
+      let folder = try runUntilSignalled(arguments, typing: "save out.pbft\n", at: event)
       #expect(try FileManager.default.contentsOfDirectory(atPath: folder.path) == [])
     }
 
-    @Test(arguments: Moment.allCases)
-    func `soak finishes writing its scenario despite a SIGTERM`(moment: Moment) throws {
-      let folder = try runUntilSignalled("soak --without committed --seed 1", at: moment)
+    @Test(arguments: FileEvent.allCases)
+    func `soak finishes writing its scenario despite a SIGTERM`(event: FileEvent) throws {
+      let folder = try runUntilSignalled("soak --without committed --seed 1", at: event)
       #expect(try FileManager.default.contentsOfDirectory(atPath: folder.path) == ["soak-1.pbft"])
       #expect(try folder.text(of: "soak-1.pbft").hasSuffix("\nexpect not violated\n"))
     }
 
     /// Runs the program in an empty folder, and returns that folder after SIGTERM has ended it.
     private func runUntilSignalled(
-      _ arguments: String, typing input: String = "", at moment: Moment
+      _ arguments: String, typing input: String = "", at event: FileEvent
     ) throws -> ScratchDirectory {
       let (home, folder) = (try ScratchDirectory(), try ScratchDirectory())
       let scenario = try home.file("world seed=1\nrequest alice append x a\nstep 3\n")
@@ -59,7 +61,7 @@
       // Without `F_SETOWN`, the signal would go to the test process.
       try #require(fcntl(directory, F_SETOWN, process.processIdentifier) == 0)
       try #require(fcntl(directory, Self.setSignal, SIGTERM) == 0)
-      try #require(fcntl(directory, Self.notify, moment.rawValue) == 0)
+      try #require(fcntl(directory, Self.notify, event.rawValue) == 0)
 
       try pipe.fileHandleForWriting.write(contentsOf: Data("\n\(input)".utf8))
       try pipe.fileHandleForWriting.close()

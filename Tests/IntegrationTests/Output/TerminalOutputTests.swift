@@ -10,33 +10,33 @@ import Testing
 
   /// The control characters that a terminal would interpret, and the characters that reorder or
   /// break a line.
-  private static let scalars: [Unicode.Scalar] =
+  private static let unsafeScalars: [Unicode.Scalar] =
     ([0x01...0x1f, 0x7f...0x9f, 0x2028...0x202e, 0x2066...0x2069] as [ClosedRange<UInt32>])
     .flatMap { $0 }.filter { $0 != 0x09 }.compactMap(Unicode.Scalar.init)
 
   /// All the unsafe characters as one string; `escaped` has them in the scenario language's escape
   /// syntax.
-  private static let raw = String(String.UnicodeScalarView(scalars))
-  private static let escaped = escape(scalars[...])
+  private static let raw = String(String.UnicodeScalarView(unsafeScalars))
+  private static let escaped = escape(unsafeScalars[...])
 
   /// Requests that together contain all the unsafe characters, split among clients because a
   /// request must be short.
   private static let requests = ["alice", "bob", "carol", "dave", "erin", "frank"].enumerated()
     .map { index, client in
-      let some = scalars[min(index * 15, scalars.count)...].prefix(15)
-      return "request \(client) append x \"\(escape(some))\"\n"
+      let chunk = unsafeScalars[min(index * 15, unsafeScalars.count)...].prefix(15)
+      return "request \(client) append x \"\(escape(chunk))\"\n"
     }.joined()
 
-  private static func escape(_ some: ArraySlice<Unicode.Scalar>) -> String {
-    some.map { "\\u{\(String($0.value, radix: 16))}" }.joined(separator: "x")
+  private static func escape(_ chunk: ArraySlice<Unicode.Scalar>) -> String {
+    chunk.map { "\\u{\(String($0.value, radix: 16))}" }.joined(separator: "x")
   }
 
-  private static func disturbing(_ text: String) -> [Unicode.Scalar] {
-    text.unicodeScalars.filter { $0 != "\n" && scalars.contains($0) }
+  private static func unsafeCharacters(_ text: String) -> [Unicode.Scalar] {
+    text.unicodeScalars.filter { $0 != "\n" && unsafeScalars.contains($0) }
   }
 
   /// Writes a scenario whose texts contain all the unsafe characters, and returns its path.
-  private func page() throws -> String {
+  private func writeUnsafeScenario() throws -> String {
     let text = "\"\(Self.escaped)\""
     return try scratch.file(
       """
@@ -52,33 +52,36 @@ import Testing
       """)
   }
 
-  private func check(_ line: String, shows words: String = "\\u{001B}") throws {
+  private func expectSafeOutput(_ line: String, shows words: String = "\\u{001B}") throws {
     let result = try Program.shell("( export XDG_STATE_HOME='\(scratch.path)'; \(line) )")
-    #expect(Self.disturbing(result.output) == [], "\(line)")
+    #expect(Self.unsafeCharacters(result.output) == [], "\(line)")
     #expect(result.output.contains(words), "\(line): \(result.output)")
   }
 
   @Test func `control characters in a scenario's texts are escaped by every command`() throws {
     let program = "'\(Program.path)'"
-    let page = try page()
-    let wrong = try scratch.file(
+    let scenarioPath = try writeUnsafeScenario()
+    let failing = try scratch.file(
       "title \"\(Self.escaped)\"\nrequest alice append x \"\\u{1b}\"\n"
         + "expect alice/1 accepted \"\\u{1b}\\u{202e}\"\n", "wrong.pbft")
     let other = try scratch.file("world seed=1\nrequest alice append x b\nstep\n", "other.pbft")
-    try check("\(program) run \(page)")
-    try check("\(program) run \(page) --plain")
-    try check("\(program) run \(wrong)")
-    try check("\(program) diff \(page) \(other)", shows: "the cluster settings differ")
-    try check("\(program) diff \(page) \(wrong)", shows: "the cluster settings differ")
-    try check("\(program) run \(page) --trace /dev/stdout", shows: "\\u001b")
-    try check("\(program) shot \(page) --page message", shows: "Message")
-    try check("\(program) shot \(page) --format svg", shows: "<svg")
+    try expectSafeOutput("\(program) run \(scenarioPath)")
+    try expectSafeOutput("\(program) run \(scenarioPath) --plain")
+    try expectSafeOutput("\(program) run \(failing)")
+    try expectSafeOutput(
+      "\(program) diff \(scenarioPath) \(other)", shows: "the cluster settings differ")
+    try expectSafeOutput(
+      "\(program) diff \(scenarioPath) \(failing)", shows: "the cluster settings differ")
+    try expectSafeOutput("\(program) run \(scenarioPath) --trace /dev/stdout", shows: "\\u001b")
+    try expectSafeOutput("\(program) shot \(scenarioPath) --page message", shows: "Message")
+    try expectSafeOutput("\(program) shot \(scenarioPath) --format svg", shows: "<svg")
     let lines = [
       "", "", "notes", "where", "log alice", "messages", "message #1", "state R0", "page ladder",
     ]
-    try check("printf '\(lines.joined(separator: "\\n"))\\n' | \(program) --plain \(page)")
-    try check("\(program) resume --list")
-    try check("printf 'notes\\n' | \(program) resume --plain")
+    try expectSafeOutput(
+      "printf '\(lines.joined(separator: "\\n"))\\n' | \(program) --plain \(scenarioPath)")
+    try expectSafeOutput("\(program) resume --list")
+    try expectSafeOutput("printf 'notes\\n' | \(program) resume --plain")
   }
 
   @Test func `control characters in file names, file contents and arguments are escaped`() throws {
@@ -86,31 +89,32 @@ import Testing
     let name = "\(scratch.path)/\(Self.raw)"
     try "world seed=1\ncrsh\n".write(toFile: name, atomically: false, encoding: .utf8)
     let header = "{\"format\":\"pbftscope-trace\",\"version\":1,\"program\":\"0.1\"}\n"
-    let kind = String(String.UnicodeScalarView(Self.scalars.filter { $0 != "\n" && $0 != "\r" }))
+    let kind = String(
+      String.UnicodeScalarView(Self.unsafeScalars.filter { $0 != "\n" && $0 != "\r" }))
     let traces = try ["a", "b"].map { name in
       try scratch.file(
         header + "{\"step\":1,\"t\":0,\"kind\":\"\(kind)\(name)\"}\n",
         "\(name).jsonl")
     }
     let words = try scratch.file(Self.raw.replacing("\n", with: "") + "\n", "words.pbft")
-    try check("\(program) run '\(name)'")
-    try check("\(program) run '\(name)nowhere'")
-    try check("\(program) '\(name)'")
-    try check("\(program) run \(words)", shows: "line 1")
-    try check("\(program) diff \(traces[0]) \(traces[1])", shows: "\\u001b")
-    try check("\(program) rules '\(Self.raw)'", shows: "control character")
-    try check("\(program) rules 'a\u{202e}b'", shows: "a\\u{202E}b")
-    try check("\(program) --world 'n=\u{2028}'", shows: "\\u{2028}")
-    try check("\(program) run x '--no\(Self.raw)'")
-    try check("\(program) shot '\(name)' --size '\(Self.raw)'")
+    try expectSafeOutput("\(program) run '\(name)'")
+    try expectSafeOutput("\(program) run '\(name)nowhere'")
+    try expectSafeOutput("\(program) '\(name)'")
+    try expectSafeOutput("\(program) run \(words)", shows: "line 1")
+    try expectSafeOutput("\(program) diff \(traces[0]) \(traces[1])", shows: "\\u001b")
+    try expectSafeOutput("\(program) rules '\(Self.raw)'", shows: "control character")
+    try expectSafeOutput("\(program) rules 'a\u{202e}b'", shows: "a\\u{202E}b")
+    try expectSafeOutput("\(program) --world 'n=\u{2028}'", shows: "\\u{2028}")
+    try expectSafeOutput("\(program) run x '--no\(Self.raw)'")
+    try expectSafeOutput("\(program) shot '\(name)' --size '\(Self.raw)'")
     // An error message quotes only the beginning of the offending word.
-    try check("printf '%s\\n' '\(Self.raw)' | \(program) --plain", shows: "\\u{0001}")
+    try expectSafeOutput("printf '%s\\n' '\(Self.raw)' | \(program) --plain", shows: "\\u{0001}")
   }
 
   @Test func `a line break in narration is escaped, so it cannot fake an output line`() throws {
     let forged = "   99     9.999     violated   agreement"
-    let page = try scratch.file("say \"a\\n\(forged)\"\nrequest alice get x\n")
-    let result = try Program.run("run \(page) --plain")
+    let scenarioPath = try scratch.file("say \"a\\n\(forged)\"\nrequest alice get x\n")
+    let result = try Program.run("run \(scenarioPath) --plain")
     #expect(result.output.hasPrefix("# a\\n\(forged)\n"), "\(result.output)")
   }
 
@@ -131,15 +135,17 @@ import Testing
     ("run nosuch.pbft", 2), ("run --nosuch", 64), ("rules nosuch", 2), ("--help", 0),
     ("--version", 0), ("resume --list", 0), ("soak --seconds 0", 2), ("--world n=17", 2),
   ])
-  func `the exit code stays correct when stderr is closed, full or a broken pipe`(arguments: String, status: Int) throws {
+  func `the exit code stays correct when stderr is closed, full or a broken pipe`(
+    arguments: String, status: Int
+  ) throws {
     let scratch = try ScratchDirectory()
     for stream in ["2> /dev/full", "2>&-", "2>&- >&- <&-", "2> >(true)"] {
       let result = try Program.shell(
         "XDG_STATE_HOME='\(scratch.path)' bash -c \"'\(Program.path)' \(arguments) \(stream); exit \\$?\""
       )
       // `--help` and `--version` fail if stdout is closed, because their output is lost.
-      let isMissed = stream.contains(">&- <") && arguments.hasPrefix("--") && status == 0
-      #expect(Int(result.status) == (isMissed ? 2 : status), "\(arguments) \(stream)")
+      let isOutputLost = stream.contains(">&- <") && arguments.hasPrefix("--") && status == 0
+      #expect(Int(result.status) == (isOutputLost ? 2 : status), "\(arguments) \(stream)")
     }
   }
 

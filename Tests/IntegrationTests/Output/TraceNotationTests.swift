@@ -17,7 +17,7 @@ import Testing
     return try Program.run("diff \(scratch.path)/a.jsonl \(scratch.path)/b.jsonl")
   }
 
-  private var sorted: String {
+  private var traceWithSortedKeys: String {
     get throws {
       try trace.split(separator: "\n").map { line in
         let value = try JSONSerialization.jsonObject(with: Data(line.utf8))
@@ -33,7 +33,8 @@ import Testing
     let same = try diff(trace)
     #expect(same.status == 0 && same.output.hasPrefix("same: "))
     for variant in [
-      try sorted, trace.replacing("\":", with: "\": "), trace.replacing("ice", with: #"\u0069ce"#),
+      try traceWithSortedKeys, trace.replacing("\":", with: "\": "),
+      trace.replacing("ice", with: #"\u0069ce"#),
       trace.replacing(#/:([1-9]\d*),/#) { ":\($0.output.1)0.0e-1," },
     ] {
       #expect(variant != trace)
@@ -47,7 +48,7 @@ import Testing
   }
 
   @Test func `diff reports a changed value in a reformatted trace`() throws {
-    let nested = try diff(sorted.replacing(#""interval":5"#, with: #""interval":7"#))
+    let nested = try diff(traceWithSortedKeys.replacing(#""interval":5"#, with: #""interval":7"#))
     #expect(nested.status == 1)
     #expect(
       nested.output.contains(#/different: values .*"interval":5.* in A, .*"interval":7/#),
@@ -56,7 +57,9 @@ import Testing
     #expect(type.status == 1 && type.output.contains(#"seed "1" in A, 1 in B"#), "\(type.output)")
   }
 
-  @Test func `a trace with invalid or too deeply nested JSON is rejected with file and line`() throws {
+  @Test func `a trace with invalid or too deeply nested JSON is rejected with file and line`()
+    throws
+  {
     let header = trace.prefix { $0 != "\n" } + "\n"
     let deep = String(repeating: "[", count: 10_000)
     for (text, message) in [

@@ -7,7 +7,7 @@ import Simulation
 import Testing
 
 /// The trace alone must be enough to verify the claims that it records.
-@Suite struct `The trace` {
+@Suite struct `JSON traces` {
   typealias Line = [String: Any]
 
   /// The lines of the demo's trace.
@@ -21,9 +21,9 @@ import Testing
   ///
   /// If the scenario went back in time, they cover the branch on which it ends.
   private static func texts(of history: History) -> [String] {
-    var retelling = Replay(history)
+    var replay = Replay(history)
     var texts = [Trace.header(history.world.configuration, program: "test")]
-    while let traceEvent = retelling.next() { texts.append(Trace.line(traceEvent)) }
+    while let traceEvent = replay.next() { texts.append(Trace.line(traceEvent)) }
     return texts
   }
 
@@ -69,10 +69,10 @@ import Testing
       // A vote that a faulty replica withholds still counts in its own log.
       let isWithheld = line["why"] as? String == "withheld"
       let kind = isWithheld ? "send" : line["kind"] as? String
-      let holder = kind == "receive" ? "to" : kind == "judged" ? "at" : "from"
+      let ownerField = kind == "receive" ? "to" : kind == "judged" ? "at" : "from"
       if kind == "send" || kind == "receive" || kind == "judged",
         let type = line["type"] as? String, type == "PREPARE" || type == "COMMIT",
-        let owner = line[holder] as? String, let author = line["author"] as? String,
+        let owner = line[ownerField] as? String, let author = line["author"] as? String,
         line["signedBy"] as? String == author, line["verdict"] as? String != "refused",
         kind != "send" || owner == author
       {
@@ -100,9 +100,11 @@ import Testing
   }
 
   @Test(arguments: try RepositoryFiles.demos())
-  func `the trace is in time order, and each received message ID was sent before`(demo: String) throws {
+  func `the trace is in time order, and each received message ID was sent before`(demo: String)
+    throws
+  {
     let (header, lines) = try trace(of: demo)
-    var underway: Set<Int> = []
+    var inFlight: Set<Int> = []
     var step = 0
     var time = 0
     for line in lines {
@@ -111,9 +113,9 @@ import Testing
       (step, time) = (nextStep, nextTime)
       guard let id = line["id"] as? Int else { continue }
       switch line["kind"] as? String {
-      case "send", "duplicate": #expect(underway.insert(id).inserted, "#\(id) was sent before")
-      case "receive": #expect(underway.remove(id) != nil, "#\(id) was never sent")
-      case "drop": if line["why"] as? String != "withheld" { underway.remove(id) }
+      case "send", "duplicate": #expect(inFlight.insert(id).inserted, "#\(id) was sent before")
+      case "receive": #expect(inFlight.remove(id) != nil, "#\(id) was never sent")
+      case "drop": if line["why"] as? String != "withheld" { inFlight.remove(id) }
       default: break
       }
     }

@@ -43,12 +43,13 @@ import Testing
     ),
   ])
   func `the reason for waiting names the lost message, and its suggested remedy works`(
-    name: String, right: [String], wrong: String
+    name: String, expectedTexts: [String], unexpectedText: String
   ) throws {
     var world = try play(name).history.world
     let waiting = try #require(world.progress().first)
     let text = world.formatter.sentence(waiting)
-    #expect(right.allSatisfy { text.contains($0) } && !text.contains(wrong), "\(text)")
+    #expect(
+      expectedTexts.allSatisfy { text.contains($0) } && !text.contains(unexpectedText), "\(text)")
     let remedy = try #require(waiting.reason.remedies.first)
     #expect(remedy.text.hasPrefix("heal"))
     _ = try world.perform(remedy)
@@ -68,7 +69,7 @@ import Testing
   ) throws {
     let world = try play(name).history.world
     let lines = world.formatter.answer(
-      .cell(ReplicaID(replica), .executed, SequenceNumber(n)), in: world)
+      .milestone(ReplicaID(replica), .executed, SequenceNumber(n)), in: world)
     #expect(lines[0].hasSuffix(remedy) && lines[1].contains(cause), "\(lines)")
   }
 
@@ -76,11 +77,15 @@ import Testing
     ("vr-wrong-wait", ["REPLY from R0 reaches alice", "R2 times out"], "alice retries"),
     ("paxos-wrong-wait", ["PROMISE from R2 reaches R1"], "reaches R0"),
   ])
-  func `the screen names what a client waits for`(name: String, right: [String], wrong: String)
+  func `the screen names what a client waits for`(
+    name: String, expectedTexts: [String], unexpectedText: String
+  )
     throws
   {
     let screen = try Program.run("shot \(Self.folder)/\(name).pbft --size 200x30").output
-    #expect(right.allSatisfy { screen.contains($0) } && !screen.contains(wrong), "\(screen)")
+    #expect(
+      expectedTexts.allSatisfy { screen.contains($0) } && !screen.contains(unexpectedText),
+      "\(screen)")
   }
 
   private func afterFailover(_ name: String, then more: String = "") throws -> ScenarioPlayer {
@@ -111,14 +116,15 @@ import Testing
       AnswerExpression.watchExpression(WatchExpression(r1, $0))
     }
     let answers = try
-      (watchExpressions + [.digest(r1, n1), .votes(r1, vote, n1), .lack(r1, vote, n1)]).map {
-        try $0.value(in: history.world)
-      }
+      (watchExpressions + [.digest(r1, n1), .votes(r1, vote, n1), .missingVotes(r1, vote, n1)]).map
+    {
+      try $0.value(in: history.world)
+    }
     #expect(answers.map(\.text) == [view, role, "1", "executed", "a", "A", votes, "0"])
     #expect(try AnswerValue(parsing: view, as: .number, in: Vocabulary()) == answers[0])
-    var course = WatchHistory(history.watched)
-    course.follow(history)
-    #expect(course.past(of: 0, in: history).map(\.value.text) == [view, "0"])
+    var watchHistory = WatchHistory(history.watchExpressions)
+    watchHistory.follow(history)
+    #expect(watchHistory.pastValues(of: 0, in: history).map(\.value.text) == [view, "0"])
   }
 
   @Test(arguments: ["pbft", "vr", "paxos"])
@@ -127,9 +133,9 @@ import Testing
     let (left, right) = Comparison.moments(history, branches: 0, 1, after: nil)
     let sides = Comparison(history, left, right).replicas
     try #require(sides.count == history.world.machines.count)
-    #expect(sides[1].left.leads && sides[0].right.leads)
+    #expect(sides[1].left.isLeader && sides[0].right.isLeader)
     #expect([sides[1].left, sides[1].right].flatMap(\.values).map(\.value) == ["a", "b"])
-    #expect(sides[1].left.numbers.map(\.phase) == [name == "paxos" ? .chosen : .committed])
+    #expect(sides[1].left.slots.map(\.phase) == [name == "paxos" ? .chosen : .committed])
   }
 
   @Test(arguments: ["R1 h", "R1 H", "R1 O", "R1 has COMMIT 1", "R2 lacks PREPARE-OK 1"])

@@ -18,17 +18,17 @@ import Testing
   }
 
   @Test func `each rule's results carry exactly the quantities that the catalogue declares`() {
-    var carried = ScenarioCorpus.all.carried
+    var reportedQuantities = ScenarioCorpus.all.observedQuantities
     for seed in UInt64(1)...60 {
       var walk = RandomWalk(seed: seed, keepingTraceEvents: true)
       walk.finish()
-      for traceEvent in walk.trial.traceEvents { carried.note(traceEvent) }
+      for traceEvent in walk.trial.traceEvents { reportedQuantities.record(traceEvent) }
     }
-    for (rule, values) in carried.misfits {
+    for (rule, values) in reportedQuantities.mismatches {
       Issue.record("\(rule.name) declares \(rule.quantities), and carries \(values)")
     }
     for rule in Rule.allCases {
-      let unused = Set(rule.quantities).subtracting(carried[rule])
+      let unused = Set(rule.quantities).subtracting(reportedQuantities[rule])
       #expect(unused.isEmpty, "\(rule.name)")
     }
   }
@@ -40,9 +40,13 @@ import Testing
   @Test func `every rule explains its verdicts with specific, complete sentences`() {
     let examples = ScenarioCorpus.all.examples
     for rule in Rule.allCases {
-      let held = [Verdict.kept, .refused, .notYet, .nothingNew].compactMap { examples[rule, $0] }
-      if held.isEmpty { Issue.record("\(rule.name) has never told that it holds something back") }
-      for sentence in held + [examples[rule, .accepted]].compactMap(\.self) {
+      let heldBackSentences = [Verdict.kept, .refused, .notYet, .nothingNew].compactMap {
+        examples[rule, $0]
+      }
+      if heldBackSentences.isEmpty {
+        Issue.record("\(rule.name) has never told that it holds something back")
+      }
+      for sentence in heldBackSentences + [examples[rule, .accepted]].compactMap(\.self) {
         // The catalogue's generic sentence is only for results that carry no values.
         #expect(!sentence.contains(rule.sentence.dropLast()), "\(rule.name): \(sentence)")
         #expect(!sentence.contains("nil") && !sentence.contains("…"), "\(rule.name): \(sentence)")
@@ -52,7 +56,7 @@ import Testing
 
   @Test func `the manual's rule catalogue is up to date`() throws {
     let page = try RuleCatalogue.markdown(
-      ScenarioCorpus.all.examples, scenarios: RepositoryFiles.ablations())
+      ScenarioCorpus.all.examples, scenarios: RepositoryFiles.ruleDemos())
     let name = "Sources/pbftscope/Manual.docc/Rules.md"
     try expectGolden(page, at: name)
   }

@@ -7,22 +7,24 @@ import Testing
 /// `run` keeps no history for a scenario that never goes back in time, which must not change the
 /// results.
 @Suite struct `Running a scenario without a history` {
-  private static let pages = try? ScenarioCorpus.files() + RepositoryFiles.ablations()
+  private static let scenarioFiles = try? ScenarioCorpus.files() + RepositoryFiles.ruleDemos()
 
-  @Test(arguments: try #require(pages), [false, true])
-  func `a scenario gives the same events and results with or without a history`(file: String, withRules: Bool) throws {
+  @Test(arguments: try #require(scenarioFiles), [false, true])
+  func `a scenario gives the same events and results with or without a history`(
+    file: String, withRules: Bool
+  ) throws {
     var scenario = try Scenario(parsing: RepositoryFiles.text(of: file))
     scenario.configuration.scheme = .ideal
-    var told: [[TraceEvent]] = []
+    var eventsPerRun: [[TraceEvent]] = []
     var players: [ScenarioPlayer] = []
     for keepsPast in [true, false] {
-      var player = ScenarioPlayer(scenario, withRules: withRules, keepingPast: keepsPast)
+      var player = ScenarioPlayer(scenario, isControlRun: withRules, keepingPast: keepsPast)
       var traceEvents: [TraceEvent] = []
       try player.play { traceEvents += $1 }
-      told.append(traceEvents)
+      eventsPerRun.append(traceEvents)
       players.append(player)
     }
-    #expect(told[0] == told[1])
+    #expect(eventsPerRun[0] == eventsPerRun[1])
     #expect(players[0].outcomes == players[1].outcomes && players[0].skipped == players[1].skipped)
     #expect(players[0].history.step == players[1].history.step)
     #expect(players[1].history.keepsPast == scenario.needsHistory)

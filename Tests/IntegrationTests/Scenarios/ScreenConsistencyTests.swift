@@ -15,48 +15,51 @@ import Testing
   ///
   /// `PBFT_SEED` selects other combinations; the seeds 0 to 15 together cover them all.
   static let stride = 16
-  static let first = Int(Seeds.chosen ?? 0)
+  static let offset = Int(Seeds.fromEnvironment ?? 0)
 
   /// Runs each scenario with one further rule disabled at a time, in addition to those that it
   /// disables itself.
   @Test(arguments: 0..<parts)
-  func `displayed text matches the cluster's state in any scenario with any rule disabled`(part: Int) throws {
+  func `displayed text matches the cluster's state in any scenario with any rule disabled`(
+    part: Int
+  ) throws {
     var (formulas, timers) = (0, 0)
-    var wrong: [String] = []
-    for (index, page) in (try RepositoryFiles.demos() + RepositoryFiles.ablations()).enumerated()
+    var problems: [String] = []
+    for (index, path) in (try RepositoryFiles.demos() + RepositoryFiles.ruleDemos()).enumerated()
     where index % Self.parts == part {
-      let scenario = try Scenario(parsing: RepositoryFiles.text(of: page))
+      let scenario = try Scenario(parsing: RepositoryFiles.text(of: path))
       for rule in Rule.allCases
-      where (Int(rule.rawValue) + index + Self.first) % Self.stride == 0
-        && rule.cannotBeOff == nil
+      where (Int(rule.rawValue) + index + Self.offset) % Self.stride == 0
+        && rule.reasonCannotBeDisabled == nil
       {
         var configuration = scenario.configuration
         configuration.scheme = .ideal
         configuration.settings.rulesOff.insert(rule)
-        var teller = RenderedOutput(History(configuration))
+        var output = RenderedOutput(History(configuration))
         let commands = scenario.commands
         // Check two points in each scenario, which vary with the rule.
         let stops = [0, 1].map {
           (Int(rule.rawValue) / 2 + $0 * commands.count / 2) % commands.count
         }
-        for (place, command) in commands.prefix((stops.max() ?? 0) + 1).enumerated() {
-          _ = try? teller.history.perform(command)
-          guard stops.contains(place) else { continue }
-          let told = teller.lines
-          formulas += told.count { $0.contains("f + 1 = ") }
-          timers += told.count { $0.contains("timer off") }
-          let facts = ConsistencyCheck(teller.history.world)
-          for line in told {
-            for complaint in facts.complaints(about: line) {
-              wrong.append(
-                "\(page) without \(rule.name), command \(place + 1): \(complaint)\n  \(line)")
+        for (commandIndex, command) in commands.prefix((stops.max() ?? 0) + 1).enumerated() {
+          _ = try? output.history.perform(command)
+          guard stops.contains(commandIndex) else { continue }
+          let lines = output.lines
+          formulas += lines.count { $0.contains("f + 1 = ") }
+          timers += lines.count { $0.contains("timer off") }
+          let checker = ConsistencyCheck(output.history.world)
+          for line in lines {
+            for problem in checker.problems(in: line) {
+              problems.append(
+                "\(path) without \(rule.name), command \(commandIndex + 1): \(problem)\n  \(line)")
             }
           }
         }
       }
     }
     #expect(formulas > 100 && timers > 100)
-    #expect(wrong.isEmpty, "\(wrong.count) wrong:\n\(wrong.prefix(12).joined(separator: "\n"))")
+    #expect(
+      problems.isEmpty, "\(problems.count) wrong:\n\(problems.prefix(12).joined(separator: "\n"))")
   }
 }
 
@@ -74,10 +77,11 @@ private struct RenderedOutput {
     }
     let n = history.world.replicas.map(\.lastExecuted.number).max() ?? 0
     _ = model.handleLine("quorums \(n + 1)") { lines.append($0) }
-    for traceEvent in history.recent.last ?? [] {
+    for traceEvent in history.recentEvents.last ?? [] {
       lines.append(
-        EventFormatter(digests: history.world.letters, cluster: history.world.cluster).sentence(
-          traceEvent))
+        EventFormatter(digests: history.world.requestLabels, cluster: history.world.cluster)
+          .sentence(
+            traceEvent))
     }
     return lines
   }
@@ -92,9 +96,9 @@ private struct ConsistencyCheck {
   private let formula = #/(2f ?\+ ?1|f ?\+ ?1|2f) ?= ?(\d+)/#
   private let noTimer = #/^[ ›>]*(R\d+)\b.*\b(?:timer off|no view-change timer is running)\b/#
   private let stoppedTimer = #/(R\d+)'s view-change timer is not running/#
-  private let rest = #/no request is waiting/#
+  private let noRequestWaiting = #/no request is waiting/#
   private let ruleOff = #/([a-z]+(?:-[a-z]+)*) is disabled\b/#
-  private let holder = #/^(R\d+)\b.*\bhas (\d+) of \d+ VIEW-CHANGEs/#
+  private let viewChangeTally = #/^(R\d+)\b.*\bhas (\d+) of \d+ VIEW-CHANGEs/#
 
   init(_ world: World) {
     self.world = world
@@ -102,51 +106,53 @@ private struct ConsistencyCheck {
     f = max((world.cluster.replicaCount - 1) / 3, world.members.epoch == 0 ? 1 : 0)
   }
 
-  func complaints(about line: String) -> [String] {
-    formulas(line) + timers(line) + switches(line) + viewChanges(line)
+  func problems(in line: String) -> [String] {
+    formulaProblems(line) + timerProblems(line) + disabledRuleProblems(line)
+      + viewChangeProblems(line)
   }
 
   /// Checks that each formula such as `2f + 1 = 3` has the right value for the cluster's f,
   /// whichever rules are disabled.
-  private func formulas(_ line: String) -> [String] {
+  private func formulaProblems(_ line: String) -> [String] {
     guard line.contains("=") else { return [] }
     return line.matches(of: formula).compactMap { match in
       let formula = match.output.1.filter { $0 != " " }
-      let right = ["2f+1": 2 * f + 1, "f+1": f + 1, "2f": 2 * f][formula]
-      return Int(match.output.2) == right ? nil : "\(match.output.0) in a cluster of f = \(f)"
+      let expected = ["2f+1": 2 * f + 1, "f+1": f + 1, "2f": 2 * f][formula]
+      return Int(match.output.2) == expected ? nil : "\(match.output.0) in a cluster of f = \(f)"
     }
   }
 
   /// Checks a line's claims that a replica has no view-change timer running or no request waiting.
-  private func timers(_ line: String) -> [String] {
+  private func timerProblems(_ line: String) -> [String] {
     guard line.contains("timer"),
       let match = line.firstMatch(of: noTimer) ?? line.firstMatch(of: stoppedTimer),
-      let own = world.replicas.first(where: { $0.id.description == match.output.1 })
+      let replica = world.replicas.first(where: { $0.id.description == match.output.1 })
     else { return [] }
-    var wrong: [String] = []
-    if !world.isCrashed(own.id),
+    var problems: [String] = []
+    if !world.isCrashed(replica.id),
       world.pendingTimers.contains(where: {
-        $0.owner == .replica(own.id) && $0.name == .viewChange && !$0.isTwin
+        $0.owner == .replica(replica.id) && $0.name == .viewChange && !$0.isTwin
       })
     {
-      wrong.append("\(own.id)'s view-change timer runs")
+      problems.append("\(replica.id)'s view-change timer runs")
     }
-    let isAlone = line.matches(of: rest).count == 1 && line.matches(of: stoppedTimer).count <= 1
-    if isAlone, !own.waiting.isEmpty, line.contains("no request is waiting") {
-      wrong.append("\(own.id) holds \(own.waiting.map(\.request))")
+    let isAboutOneReplica =
+      line.matches(of: noRequestWaiting).count == 1 && line.matches(of: stoppedTimer).count <= 1
+    if isAboutOneReplica, !replica.waiting.isEmpty, line.contains("no request is waiting") {
+      problems.append("\(replica.id) holds \(replica.waiting.map(\.request))")
     }
-    return wrong
+    return problems
   }
 
   /// Checks that a rule described as disabled is disabled, and that the line describes no behaviour
   /// of a disabled rule.
-  private func switches(_ line: String) -> [String] {
-    var wrong: [String] = []
+  private func disabledRuleProblems(_ line: String) -> [String] {
+    var problems: [String] = []
     for match in line.contains(" is disabled") ? line.matches(of: ruleOff) : [] {
       guard let rule = Rule(name: String(match.output.1)) else { continue }
-      if !world.rulesOff.contains(rule) { wrong.append("\(rule.name) is on") }
+      if !world.rulesOff.contains(rule) { problems.append("\(rule.name) is on") }
     }
-    let deeds: [(Rule, [String])] = [
+    let phrasesByRule: [(Rule, [String])] = [
       (.newViewComputed, ["recomputes O", "every backup checks"]),
       (
         .join,
@@ -157,26 +163,28 @@ private struct ConsistencyCheck {
       (.proofsInViewChange, ["its prepared certificates above h"]),
       (.active, ["The backup stops accepting"]),
     ]
-    for (rule, words) in deeds where world.rulesOff.contains(rule) {
-      for deed in words where line.contains(deed) {
-        wrong.append("\(rule.name) is off")
+    for (rule, words) in phrasesByRule where world.rulesOff.contains(rule) {
+      for phrase in words where line.contains(phrase) {
+        problems.append("\(rule.name) is off")
       }
     }
-    return wrong
+    return problems
   }
 
   /// Checks that a displayed count of VIEW-CHANGEs equals the number that the replica holds.
-  private func viewChanges(_ line: String) -> [String] {
-    guard line.hasPrefix("R"), let match = line.firstMatch(of: holder),
+  private func viewChangeProblems(_ line: String) -> [String] {
+    guard line.hasPrefix("R"), let match = line.firstMatch(of: viewChangeTally),
       line.contains("VIEW-CHANGEs and waits")
         || line.hasPrefix("\(match.output.1) has \(match.output.2) of "),
-      let own = world.replicas.first(where: { $0.id.description == match.output.1 })
+      let replica = world.replicas.first(where: { $0.id.description == match.output.1 })
     else { return [] }
     // The new primary counts only VIEW-CHANGEs for its own view; a backup also counts those for
     // higher views (§4.5.2).
-    let isLeader = own.isPrimary
-    let senders = own.viewChanges.filter { isLeader ? $0.view == own.view : $0.view >= own.view }
-    let have = Set(senders.map(\.replica)).count
-    return Int(match.output.2) == have ? [] : ["\(own.id) holds \(have)"]
+    let isLeader = replica.isPrimary
+    let senders = replica.viewChanges.filter {
+      isLeader ? $0.view == replica.view : $0.view >= replica.view
+    }
+    let senderCount = Set(senders.map(\.replica)).count
+    return Int(match.output.2) == senderCount ? [] : ["\(replica.id) holds \(senderCount)"]
   }
 }

@@ -7,13 +7,13 @@ import Testing
 
   init() throws { scratch = try ScratchDirectory() }
 
-  private let page = "world seed=1\nrequest alice append x a\nrun 10ms\n"
+  private let scenario = "world seed=1\nrequest alice append x a\nrun 10ms\n"
   private let heading = "session 1 \"0.1\"\n"
 
   /// Writes a journal to the state directory and returns its path.
   ///
   /// A higher number makes it newer.
-  private func journal(_ number: Int, _ text: String) throws -> String {
+  private func writeJournal(_ number: Int, _ text: String) throws -> String {
     let folder = "\(scratch.path)/pbftscope"
     try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
     let path = "\(folder)/2026-01-01-00000\(number)-7.pbft"
@@ -30,16 +30,18 @@ import Testing
   @Test func `resume picks the newest journal with a session and skips truncated ones`()
     throws
   {
-    let older = try journal(1, page + heading + "crash R1\n")
-    let torn = ["", "world se", page, page + heading.dropLast(), page + "sess", "\0\0\0\0"]
-    for (index, text) in torn.enumerated() { _ = try journal(2 + index, text) }
+    let older = try writeJournal(1, scenario + heading + "crash R1\n")
+    let truncatedJournals = [
+      "", "world se", scenario, scenario + heading.dropLast(), scenario + "sess", "\0\0\0\0",
+    ]
+    for (index, text) in truncatedJournals.enumerated() { _ = try writeJournal(2 + index, text) }
     let result = try resume()
     #expect(result.output.contains("the screen needs a terminal"), "\(result.output)")
     #expect(result.output.contains("`pbftscope run \(older) --plain`"), "\(result.output)")
     // A file without a session heading must not be appended to, because the additions could never
     // be read back.
-    for (index, text) in torn.enumerated() where !text.isEmpty {
-      let path = try journal(2 + index, text)
+    for (index, text) in truncatedJournals.enumerated() where !text.isEmpty {
+      let path = try writeJournal(2 + index, text)
       let result = try resume(path)
       #expect(result.status == 2)
       #expect(result.output.contains("this file holds no session to resume"), "\(result.output)")
@@ -51,16 +53,17 @@ import Testing
     #expect(none.output.hasPrefix("pbftscope: there is nothing to resume in "), "\(none.output)")
   }
 
-  @Test func `a journal with an incomplete session heading is rejected and left unchanged`() throws {
-    let text = page + "session 1\n"
-    let path = try journal(1, text)
+  @Test func `a journal with an incomplete session heading is rejected and left unchanged`() throws
+  {
+    let text = scenario + "session 1\n"
+    let path = try writeJournal(1, text)
     let result = try resume()
     #expect(result.status == 2)
     #expect(result.output.contains("this file holds no session to resume"), "\(result.output)")
     #expect(try String(contentsOfFile: path, encoding: .utf8) == text)
   }
 
-  private static let whole = "world seed=1\nsession 1 \"0.1\"\ncrash R1\n"
+  private static let validSession = "world seed=1\nsession 1 \"0.1\"\ncrash R1\n"
 
   @Test(arguments: [
     "world n=17\nsession 1 \"0.1\"\ncrash R1\n", "crsh R1\nsession 1 \"0.1\"\ncrash R1\n",
@@ -69,9 +72,9 @@ import Testing
   func `if the newest journal is invalid, resume suggests the last valid one`(
     text: String
   ) throws {
-    let older = try journal(1, Self.whole)
-    let worse = try journal(2, "crsh R1\nsession 1 \"0.1\"\ncrash R1\n")
-    let newest = try journal(3, text)
+    let older = try writeJournal(1, Self.validSession)
+    let unparsable = try writeJournal(2, "crsh R1\nsession 1 \"0.1\"\ncrash R1\n")
+    let newest = try writeJournal(3, text)
     let result = try resume()
     #expect(result.status == 2)
     #expect(result.output.hasPrefix("pbftscope: \(newest): line "), "\(result.output)")
@@ -79,19 +82,20 @@ import Testing
     let offer = result.output.firstMatch(
       of: #/resume the previous session with `pbftscope (resume \S+)`\n$/#)
     #expect(offer.map { String($0.output.1) } == "resume \(older)", "\(result.output)")
-    let taken = try resume("\(older) --plain")
+    let resumed = try resume("\(older) --plain")
     #expect(
-      taken.status == 0 && taken.output.contains("resumed the last session"), "\(taken.output)")
-    _ = try journal(1, "")
+      resumed.status == 0 && resumed.output.contains("resumed the last session"),
+      "\(resumed.output)")
+    _ = try writeJournal(1, "")
     #expect(try resume().output.contains("there is no other session to resume in"))
-    #expect(try String(contentsOfFile: worse, encoding: .utf8).hasPrefix("crsh"))
+    #expect(try String(contentsOfFile: unparsable, encoding: .utf8).hasPrefix("crsh"))
   }
 
   @Test func `resume --list marks unreadable, empty and oversized journals`() throws {
-    _ = try journal(1, "title \"Mine\"\n" + Self.whole + "state 1 ~0123456789abcdef\n")
-    _ = try journal(2, "crsh R1\nsession 1 \"0.1\"\ncrash R1\n")
-    _ = try journal(3, page)
-    let long = try journal(4, Self.whole)
+    _ = try writeJournal(1, "title \"Mine\"\n" + Self.validSession + "state 1 ~0123456789abcdef\n")
+    _ = try writeJournal(2, "crsh R1\nsession 1 \"0.1\"\ncrash R1\n")
+    _ = try writeJournal(3, scenario)
+    let long = try writeJournal(4, Self.validSession)
     try #require(truncate(long, 300_000_000) == 0)
     let lines = try resume("--list").output.split(separator: "\n")
     #expect(lines.count == 4)
@@ -105,15 +109,15 @@ import Testing
   }
 
   @Test func `resume ignores a symbolic link to a journal unless it is named explicitly`() throws {
-    let mine = try scratch.file(Self.whole + "crash R", "mine.pbft")
-    let link = try journal(1, "")
+    let linkTarget = try scratch.file(Self.validSession + "crash R", "mine.pbft")
+    let link = try writeJournal(1, "")
     try FileManager.default.removeItem(atPath: link)
-    try FileManager.default.createSymbolicLink(atPath: link, withDestinationPath: mine)
+    try FileManager.default.createSymbolicLink(atPath: link, withDestinationPath: linkTarget)
     #expect(try resume("--plain").output.contains("there is nothing to resume"))
-    #expect(try scratch.text(of: "mine.pbft") == Self.whole + "crash R")
+    #expect(try scratch.text(of: "mine.pbft") == Self.validSession + "crash R")
     let named = try resume("\(link) --plain")
     #expect(named.output.contains("ignored the last line, `crash R`"), "\(named.output)")
-    #expect(try scratch.text(of: "mine.pbft") == Self.whole + "crash R")
+    #expect(try scratch.text(of: "mine.pbft") == Self.validSession + "crash R")
   }
 
   @Test func `without XDG_STATE_HOME or HOME there is nothing to resume`() throws {
@@ -124,12 +128,12 @@ import Testing
 
   @Test func `a suggested command is quoted so that it can be pasted into a shell`() throws {
     let name = "it's a session.pbft"
-    _ = try scratch.file(page + heading + "crash R1\nrestart R0\n", name)
-    let word = "'\(scratch.path)/it'\\''s a session.pbft'"
-    let result = try Program.run(word)
+    _ = try scratch.file(scenario + heading + "crash R1\nrestart R0\n", name)
+    let quotedPath = "'\(scratch.path)/it'\\''s a session.pbft'"
+    let result = try Program.run(quotedPath)
     #expect(result.status == 2)
-    #expect(result.output.contains(": `pbftscope \(word) --to-line 6`"), "\(result.output)")
-    let rest = try Program.run("\(word) --to-line 6")
-    #expect(rest.output.contains("the screen needs a terminal"), "\(rest.output)")
+    #expect(result.output.contains(": `pbftscope \(quotedPath) --to-line 6`"), "\(result.output)")
+    let suggestedRun = try Program.run("\(quotedPath) --to-line 6")
+    #expect(suggestedRun.output.contains("the screen needs a terminal"), "\(suggestedRun.output)")
   }
 }

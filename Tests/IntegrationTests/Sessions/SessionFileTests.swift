@@ -22,45 +22,46 @@ import Testing
     try history.perform(TimeCommand.goTo(step: 9, branch: nil))
     try history.perform(.crash(ReplicaID(1)))
     try history.perform(TimeCommand.forward(5))
-    let page = Scenario(title: "A session", lines: [])
-    return SessionWriter.file(page, history, program: "0.1").split(separator: "\n").map(String.init)
+    let scenario = Scenario(title: "A session", lines: [])
+    return SessionWriter.file(scenario, history, program: "0.1").split(separator: "\n").map(
+      String.init)
   }
 
   /// A way to damage a session file.
   enum Damage: CaseIterable {
-    case version, unknownWord, impossible, otherHash, noHash, page
+    case version, unknownWord, impossibleCommand, wrongHash, malformedHash, invalidScenario
 
     /// Damages the lines, and returns the line number and the words that the error message must
     /// contain.
-    func damage(_ lines: inout [String]) throws -> (line: Int, words: String) {
-      func place(_ start: String) throws -> Int {
+    func apply(to lines: inout [String]) throws -> (line: Int, words: String) {
+      func lineIndex(_ start: String) throws -> Int {
         try #require(lines.firstIndex { $0.hasPrefix(start) })
       }
       let index: Int
       switch self {
       case .version:
-        index = try place("session 2")
+        index = try lineIndex("session 2")
         lines[index].replace("session 2", with: "session 3")
         return (index + 1, "this session has format version 3; this program reads versions 1 to 2")
       case .unknownWord:
-        index = try place("crash R1")
+        index = try lineIndex("crash R1")
         lines[index] = "crsh R1"
         return (index + 1, "did you mean \"crash\"?")
-      case .impossible:
-        index = try place("crash R1")
+      case .impossibleCommand:
+        index = try lineIndex("crash R1")
         lines[index] = "restart R1"
         return (index + 1, "R1 is running")
-      case .otherHash:
+      case .wrongHash:
         index = try #require(lines.lastIndex { $0.hasPrefix("check ") })
         let hash = try #require(lines[index].split(separator: "~").last).prefix(16)
         lines[index].replace(hash, with: "0123456789abcdef")
         return (index + 1, "the file was edited or damaged")
-      case .noHash:
-        index = try place("check ")
+      case .malformedHash:
+        index = try lineIndex("check ")
         lines[index].replace("~", with: "~0")
         return (index + 1, "is not a hash")
-      case .page:
-        index = try place("world")
+      case .invalidScenario:
+        index = try lineIndex("world")
         lines[index] += " n=5"
         return (index + 1, "n is set twice")
       }
@@ -72,65 +73,68 @@ import Testing
     damage: Damage
   ) throws {
     var lines = try Self.session()
-    let (line, words) = try damage.damage(&lines)
+    let (line, words) = try damage.apply(to: &lines)
     let text = lines.joined(separator: "\n") + "\n"
     let path = try scratch.file(text, "session.pbft")
 
     for arguments in ["\(path)", "resume \(path)"] {
       let result = try Program.run(arguments)
-      let asked = "\(damage): \(arguments): \(result.output)"
-      #expect(result.status == 2, "\(asked)")
-      #expect(result.output.split(separator: "\n").count == 1, "\(asked)")
-      #expect(result.output.contains("session.pbft: line \(line)"), "\(asked)")
-      #expect(result.output.contains(words), "\(asked)")
-      if damage == .page {
-        #expect(!result.output.contains("can be loaded"), "\(asked)")
+      let context = "\(damage): \(arguments): \(result.output)"
+      #expect(result.status == 2, "\(context)")
+      #expect(result.output.split(separator: "\n").count == 1, "\(context)")
+      #expect(result.output.contains("session.pbft: line \(line)"), "\(context)")
+      #expect(result.output.contains(words), "\(context)")
+      if damage == .invalidScenario {
+        #expect(!result.output.contains("can be loaded"), "\(context)")
         continue
       }
-      #expect(result.output.contains("can be loaded"), "\(asked)")
-      #expect(result.output.contains(": `pbftscope \(path) --to-line "), "\(asked)")
-      if damage != .version { #expect(result.output.contains(", step "), "\(asked)") }
+      #expect(result.output.contains("can be loaded"), "\(context)")
+      #expect(result.output.contains(": `pbftscope \(path) --to-line "), "\(context)")
+      if damage != .version { #expect(result.output.contains(", step "), "\(context)") }
     }
     #expect(try Data(contentsOf: URL(fileURLWithPath: path)) == Data(text.utf8))
 
     // The suggested part loads, and the program then fails only because it has no terminal.
-    if damage == .page { return }
+    if damage == .invalidScenario { return }
     let offer = try Program.run(path).output.firstMatch(of: #/--to-line (\d+)`/#)
-    let offered = try #require(offer?.output.1)
-    let rest = try Program.run("\(path) --to-line \(offered)")
-    #expect(rest.output.contains("the screen needs a terminal"), "\(rest.output)")
+    let suggestedLine = try #require(offer?.output.1)
+    let suggestedRun = try Program.run("\(path) --to-line \(suggestedLine)")
+    #expect(suggestedRun.output.contains("the screen needs a terminal"), "\(suggestedRun.output)")
     #expect(try Data(contentsOf: URL(fileURLWithPath: path)) == Data(text.utf8))
   }
 
   @Test func `a journal truncated anywhere after its session heading can be resumed`() throws {
-    let whole = Array((try Self.session().joined(separator: "\n") + "\n").utf8)
-    let heading = try #require(whole.firstRange(of: Array("engine \(engineRevision)\n".utf8)))
-    for count in stride(from: 0, to: whole.count, by: 11) {
+    let sessionBytes = Array((try Self.session().joined(separator: "\n") + "\n").utf8)
+    let heading = try #require(
+      sessionBytes.firstRange(of: Array("engine \(engineRevision)\n".utf8)))
+    for count in stride(from: 0, to: sessionBytes.count, by: 11) {
       let path = "\(scratch.path)/torn.pbft"
-      let torn = Data(whole[..<count])
-      try torn.write(to: URL(fileURLWithPath: path))
+      let truncated = Data(sessionBytes[..<count])
+      try truncated.write(to: URL(fileURLWithPath: path))
       let result = try Program.run("resume \(path)")
-      let asked = "\(count) bytes: \(result.output)"
-      #expect(result.status == 2, "\(asked)")
-      #expect(result.output.split(separator: "\n").count == 1, "\(asked)")
-      let goesOn = result.output.contains("the screen needs a terminal")
-      #expect(goesOn == (count >= heading.upperBound), "\(asked)")
+      let context = "\(count) bytes: \(result.output)"
+      #expect(result.status == 2, "\(context)")
+      #expect(result.output.split(separator: "\n").count == 1, "\(context)")
+      let isResumable = result.output.contains("the screen needs a terminal")
+      #expect(isResumable == (count >= heading.upperBound), "\(context)")
       // Without a terminal, the program leaves the file unchanged.
-      #expect(try Data(contentsOf: URL(fileURLWithPath: path)) == torn, "\(asked)")
+      #expect(try Data(contentsOf: URL(fileURLWithPath: path)) == truncated, "\(context)")
     }
   }
 
-  @Test func `a session with random byte damage is loaded or rejected with a one-line error`() throws {
-    let whole = Array((try Self.session().joined(separator: "\n") + "\n").utf8)
+  @Test func `a session with random byte damage is loaded or rejected with a one-line error`()
+    throws
+  {
+    let sessionBytes = Array((try Self.session().joined(separator: "\n") + "\n").utf8)
     for seed in UInt64(1)...40 {
-      var chance = SplitMix64(seed)
-      var bytes = whole
-      for _ in 0..<Int.random(in: 1...3, using: &chance) {
-        let place = Int.random(in: bytes.indices, using: &chance)
-        switch Int.random(in: 0..<3, using: &chance) {
-        case 0: bytes[place] = UInt8.random(in: 0...255, using: &chance)
-        case 1: bytes.remove(at: place)
-        default: bytes.insert(UInt8.random(in: 32...126, using: &chance), at: place)
+      var random = SplitMix64(seed)
+      var bytes = sessionBytes
+      for _ in 0..<Int.random(in: 1...3, using: &random) {
+        let index = Int.random(in: bytes.indices, using: &random)
+        switch Int.random(in: 0..<3, using: &random) {
+        case 0: bytes[index] = UInt8.random(in: 0...255, using: &random)
+        case 1: bytes.remove(at: index)
+        default: bytes.insert(UInt8.random(in: 32...126, using: &random), at: index)
         }
       }
       let path = "\(scratch.path)/spoilt.pbft"
@@ -156,11 +160,11 @@ import Testing
 
   @Test func `diff reports branches that only one of two sessions has`() throws {
     var lines = try Self.session()
-    let one = try scratch.file(lines.joined(separator: "\n") + "\n", "one.pbft")
+    let pathA = try scratch.file(lines.joined(separator: "\n") + "\n", "one.pbft")
     lines.append("name other")
-    let other = try scratch.file(lines.joined(separator: "\n") + "\n", "other.pbft")
-    #expect(try Program.run("diff \(one) \(one)").output.hasPrefix("same: 15 steps"))
-    let result = try Program.run("diff \(one) \(other)")
+    let pathB = try scratch.file(lines.joined(separator: "\n") + "\n", "other.pbft")
+    #expect(try Program.run("diff \(pathA) \(pathA)").output.hasPrefix("same: 15 steps"))
+    let result = try Program.run("diff \(pathA) \(pathB)")
     #expect(result.status == 1)
     #expect(
       result.output == "the current branches are the same (15 steps), but other branches differ: "
@@ -171,27 +175,29 @@ import Testing
     throws
   {
     let lines = try Self.session()
-    let one = try scratch.file(lines.joined(separator: "\n") + "\n", "one.pbft")
-    let back = ["goto 9 of main", "step 6"]
-    let more = ["goto crash-R1", "step 2"] + back
-    let other = try scratch.file((lines + more).joined(separator: "\n") + "\n", "other.pbft")
-    let ending = try scratch.file((lines + back).joined(separator: "\n") + "\n", "main.pbft")
-    #expect(try Program.run("diff \(ending) \(ending)").status == 0)
-    let result = try Program.run("diff \(ending) \(other)")
+    let pathA = try scratch.file(lines.joined(separator: "\n") + "\n", "one.pbft")
+    let returnToMain = ["goto 9 of main", "step 6"]
+    let extendOtherBranch = ["goto crash-R1", "step 2"] + returnToMain
+    let pathB = try scratch.file(
+      (lines + extendOtherBranch).joined(separator: "\n") + "\n", "other.pbft")
+    let endingOnMain = try scratch.file(
+      (lines + returnToMain).joined(separator: "\n") + "\n", "main.pbft")
+    #expect(try Program.run("diff \(endingOnMain) \(endingOnMain)").status == 0)
+    let result = try Program.run("diff \(endingOnMain) \(pathB)")
     #expect(result.status == 1)
     #expect(
       result.output.contains(
         #/^the current branches are the same \(16 steps\), but other branches differ: crash-R1 runs from step 9 to 15 and ends in state ~\w{16} in A, runs from step 9 to 17 and ends in state ~\w{16} in B\n$/#
       ), "\(result.output)")
-    #expect(try Program.run("diff \(one) \(other)").status == 1)
+    #expect(try Program.run("diff \(pathA) \(pathB)").status == 1)
   }
 
   @Test func `diff rejects a session whose hash check fails`() throws {
     var lines = try Self.session()
-    let one = try scratch.file(lines.joined(separator: "\n") + "\n", "one.pbft")
-    let (line, _) = try Damage.otherHash.damage(&lines)
-    let other = try scratch.file(lines.joined(separator: "\n") + "\n", "other.pbft")
-    for arguments in ["diff \(one) \(other)", "diff \(other) \(one)"] {
+    let pathA = try scratch.file(lines.joined(separator: "\n") + "\n", "one.pbft")
+    let (line, _) = try Damage.wrongHash.apply(to: &lines)
+    let pathB = try scratch.file(lines.joined(separator: "\n") + "\n", "other.pbft")
+    for arguments in ["diff \(pathA) \(pathB)", "diff \(pathB) \(pathA)"] {
       let result = try Program.run(arguments)
       #expect(result.status == 2)
       #expect(result.output.contains("other.pbft: line \(line): `check "), "\(result.output)")
@@ -201,14 +207,14 @@ import Testing
 
   @Test func `a last line that may be truncated is ignored with a warning`() throws {
     let lines = try Self.session()
-    let place = try #require(lines.firstIndex { $0.wholeMatch(of: #/step \d+/#) != nil })
-    let path = try scratch.file(lines[...place].joined(separator: "\n"), "torn.pbft")
+    let index = try #require(lines.firstIndex { $0.wholeMatch(of: #/step \d+/#) != nil })
+    let path = try scratch.file(lines[...index].joined(separator: "\n"), "torn.pbft")
     for arguments in ["run \(path)", "diff \(path) \(path)"] {
       let result = try Program.run(arguments)
       #expect(result.status == 0)
       #expect(
         result.output.contains(
-          "torn.pbft: line \(place + 1): ignored the last line, `\(lines[place])`, because it may be cut off"
+          "torn.pbft: line \(index + 1): ignored the last line, `\(lines[index])`, because it may be cut off"
         ), "\(result.output)")
     }
   }
@@ -235,33 +241,34 @@ import Testing
           == "pbftscope: --history-limit \(limit): expected a number of steps from 1 to 1000000000\n"
       )
     }
-    let word = try Program.run("\(arguments) --history-limit many")
-    #expect(word.status == 64)
-    #expect(word.output.contains("'many'"), "\(word.output)")
+    let nonNumeric = try Program.run("\(arguments) --history-limit many")
+    #expect(nonNumeric.status == 64)
+    #expect(nonNumeric.output.contains("'many'"), "\(nonNumeric.output)")
   }
 
   @Test func `reaching the history limit is reported with the option that raises it`() throws {
-    let page = try scratch.file("request alice get x\nrun 1s\nrun 1s\nback\n")
-    let enough = try Program.run("run \(page) --history-limit 1000")
+    let scenarioPath = try scratch.file("request alice get x\nrun 1s\nrun 1s\nback\n")
+    let enough = try Program.run("run \(scenarioPath) --history-limit 1000")
     #expect(enough.status == 0, "\(enough.output)")
-    let result = try Program.run("run \(page) --history-limit 7")
+    let result = try Program.run("run \(scenarioPath) --history-limit 7")
     #expect(result.status == 2)
     #expect(
       result.output.contains(
         "line 2, column 1: `run 1s`: the history has reached its limit of 7 steps"))
     #expect(result.output.contains("--history-limit"))
-    let compared = try Program.run("diff \(page) \(page) --history-limit 7")
+    let compared = try Program.run("diff \(scenarioPath) \(scenarioPath) --history-limit 7")
     #expect(compared.output.contains("its limit of 7 steps"), "\(compared.output)")
-    #expect(try Program.run("diff \(page) \(page) --history-limit 1000").status == 0)
+    #expect(
+      try Program.run("diff \(scenarioPath) \(scenarioPath) --history-limit 1000").status == 0)
     // A scenario that never goes back in time keeps no history, so the limit does not apply.
-    let straight = try scratch.file("request alice get x\nrun 1s\nrun 1s\n")
-    #expect(try Program.run("run \(straight) --history-limit 7").status == 0)
+    let forwardOnly = try scratch.file("request alice get x\nrun 1s\nrun 1s\n")
+    #expect(try Program.run("run \(forwardOnly) --history-limit 7").status == 0)
   }
 
   @Test func `resume rejects a path that is not a session and does not modify it`() throws {
-    let page = try scratch.file("request alice get x\n")
+    let scenarioPath = try scratch.file("request alice get x\n")
     for (path, words) in [
-      (page, "this file holds no session to resume"), ("/nowhere", "cannot be opened"),
+      (scenarioPath, "this file holds no session to resume"), ("/nowhere", "cannot be opened"),
       (scratch.path, "Is a directory"),
     ] {
       let result = try Program.run("resume \(path)")

@@ -5,19 +5,19 @@ import Simulation
 struct ObservedQuantities: Sendable {
   private var quantities: [Rule: Set<Quantity>] = [:]
   /// The rules whose results had undeclared or misordered quantities, each with an example.
-  private(set) var misfits: [Rule: Values] = [:]
+  private(set) var mismatches: [Rule: Values] = [:]
 
   subscript(rule: Rule) -> Set<Quantity> { quantities[rule] ?? [] }
 
-  mutating func note(_ traceEvent: TraceEvent) {
-    if let finding = traceEvent.kind.decision?.finding { note(finding) }
+  mutating func record(_ traceEvent: TraceEvent) {
+    if let result = traceEvent.kind.decision?.result { record(result) }
   }
 
-  mutating func note(_ finding: RuleResult) {
-    let names = finding.values.all.map(\.name)
-    quantities[finding.rule, default: []].formUnion(names)
-    if finding.rule.quantities.filter(names.contains) != names {
-      misfits[finding.rule] = finding.values
+  mutating func record(_ result: RuleResult) {
+    let names = result.values.all.map(\.name)
+    quantities[result.rule, default: []].formUnion(names)
+    if result.rule.quantities.filter(names.contains) != names {
+      mismatches[result.rule] = result.values
     }
   }
 }

@@ -13,7 +13,7 @@ enum RepositoryFiles {
       .filter { $0.hasSuffix(".swift") }.sorted().map { "\(folder)/\($0)" }
   }
 
-  static func folders(in folder: String) throws -> [String] {
+  static func entryNames(in folder: String) throws -> [String] {
     try FileManager.default.contentsOfDirectory(atPath: path(folder)).sorted()
   }
 
@@ -49,21 +49,21 @@ enum RepositoryFiles {
   /// The README and the pages of the manual, by path from the root.
   static func manual() throws -> [String] {
     let folder = "Sources/pbftscope/Manual.docc"
-    return ["README.md"] + (try folders(in: folder).map { "\(folder)/\($0)" })
+    return ["README.md"] + (try entryNames(in: folder).map { "\(folder)/\($0)" })
   }
 
   /// The demos, by path from the root, in order.
   static func demos() throws -> [String] {
-    try folders(in: "demos").filter { $0.hasSuffix(".pbft") }.map { "demos/\($0)" }
+    try entryNames(in: "demos").filter { $0.hasSuffix(".pbft") }.map { "demos/\($0)" }
   }
 
   /// Returns the paths of the exercises, sorted and relative to the root.
   static func exercises() throws -> [String] {
-    try folders(in: "demos/exercises").map { "demos/exercises/\($0)" }
+    try entryNames(in: "demos/exercises").map { "demos/exercises/\($0)" }
   }
 
   /// Returns the paths of the demos that disable a rule, sorted and relative to the root.
-  static func ablations() throws -> [String] {
-    try folders(in: "demos/rules").filter { $0.hasSuffix(".pbft") }.map { "demos/rules/\($0)" }
+  static func ruleDemos() throws -> [String] {
+    try entryNames(in: "demos/rules").filter { $0.hasSuffix(".pbft") }.map { "demos/rules/\($0)" }
   }
 }

@@ -14,7 +14,7 @@ enum ScenarioCorpus {
   struct Results: Sendable {
     var coverage = Coverage()
     var examples = CatalogueExamples()
-    var carried = ObservedQuantities()
+    var observedQuantities = ObservedQuantities()
     /// The errors and failed expectations.
     var failures: [String] = []
   }
@@ -22,70 +22,72 @@ enum ScenarioCorpus {
   /// Returns the paths of the test scenarios and the demos, relative to the root.
   static func files() throws -> [String] {
     let folder = "Tests/IntegrationTests/ScenarioFiles"
-    let stories = try RepositoryFiles.folders(in: folder).filter { $0.hasSuffix(".pbft") }
-    let cousins = try RepositoryFiles.folders(in: "\(folder)/CrashTolerant").map {
+    let pbftScenarios = try RepositoryFiles.entryNames(in: folder).filter { $0.hasSuffix(".pbft") }
+    let crashTolerantScenarios = try RepositoryFiles.entryNames(in: "\(folder)/CrashTolerant").map {
       "CrashTolerant/\($0)"
     }
-    let combined = try RepositoryFiles.folders(in: "\(folder)/Combined").map { "Combined/\($0)" }
-    return try (stories + cousins + combined).map { "\(folder)/\($0)" } + RepositoryFiles.demos()
+    let combined = try RepositoryFiles.entryNames(in: "\(folder)/Combined").map { "Combined/\($0)" }
+    return try (pbftScenarios + crashTolerantScenarios + combined).map { "\(folder)/\($0)" }
+      + RepositoryFiles.demos()
   }
 
   /// The results of all the scenarios, computed once and shared between tests.
   static let all: Results = {
-    var told = Results()
+    var results = Results()
     for file in (try? files()) ?? [] {
-      play(file, into: &told)
-      reason(file, into: &told)
+      play(file, into: &results)
+      sampleWaitReasons(file, into: &results)
     }
-    for file in (try? RepositoryFiles.ablations()) ?? [] {
-      play(file, into: &told)
-      play(file, withRules: true, into: &told)
+    for file in (try? RepositoryFiles.ruleDemos()) ?? [] {
+      play(file, into: &results)
+      play(file, withRules: true, into: &results)
     }
     // The cluster-size rule is checked before a simulation exists, so its results are added
     // separately.
     for settings in [Settings(), Settings(cluster: .three)] {
-      told.coverage = .merge(told.coverage, Coverage(of: settings))
-      told.examples.note(settings.size, EventFormatter(cluster: settings.cluster))
-      told.carried.note(settings.size)
+      results.coverage = .merge(results.coverage, Coverage(of: settings))
+      results.examples.record(settings.clusterSizeResult, EventFormatter(cluster: settings.cluster))
+      results.observedQuantities.record(settings.clusterSizeResult)
     }
-    return told
+    return results
   }()
 
-  private static func play(_ file: String, withRules: Bool = false, into told: inout Results) {
+  private static func play(_ file: String, withRules: Bool = false, into results: inout Results) {
     do {
       var scenario = try Scenario(parsing: RepositoryFiles.text(of: file))
       // Real signatures would take most of the time, and do not change any result.
       scenario.configuration.scheme = .ideal
-      var player = ScenarioPlayer(scenario, withRules: withRules)
+      var player = ScenarioPlayer(scenario, isControlRun: withRules)
       var traceEvents: [TraceEvent] = []
       try player.play { traceEvents += $1 }
-      note(traceEvents, in: player.history.world, &told)
+      record(traceEvents, in: player.history.world, &results)
       for mirroredSimulation in player.mirrors {
-        var beside: [TraceEvent] = []
+        var mirrorEvents: [TraceEvent] = []
         mirroredSimulation.history.visit(1...max(1, mirroredSimulation.history.end)) {
-          beside += $0
+          mirrorEvents += $0
         }
-        note(beside, in: mirroredSimulation.world, &told)
+        record(mirrorEvents, in: mirroredSimulation.world, &results)
       }
       for outcome in player.outcomes where !outcome.passed {
-        told.failures.append(
+        results.failures.append(
           "\(file): line \(outcome.line): \(outcome.text): \(outcome.failure ?? "")")
       }
-    } catch { told.failures.append("\(file): \(error)") }
+    } catch { results.failures.append("\(file): \(error)") }
   }
 
-  private static func note(_ traceEvents: [TraceEvent], in world: World, _ told: inout Results) {
+  private static func record(_ traceEvents: [TraceEvent], in world: World, _ results: inout Results)
+  {
     let formatter = EventFormatter(world)
     for traceEvent in traceEvents {
-      told.examples.note(traceEvent, formatter)
-      told.carried.note(traceEvent)
+      results.examples.record(traceEvent, formatter)
+      results.observedQuantities.record(traceEvent)
     }
-    told.coverage = .merge(told.coverage, world.coverage)
+    results.coverage = .merge(results.coverage, world.coverage)
   }
 
   /// Replays a scenario and periodically records the reasons why requests and sequence numbers are
   /// waiting.
-  private static func reason(_ file: String, into told: inout Results) {
+  private static func sampleWaitReasons(_ file: String, into results: inout Results) {
     guard var scenario = try? Scenario(parsing: RepositoryFiles.text(of: file)) else { return }
     scenario.configuration.scheme = .ideal
     var world = World(scenario.configuration)
@@ -95,29 +97,29 @@ enum ScenarioCorpus {
         let end = world.now + duration
         for _ in 0..<20 where world.now + .milliseconds(100) < end {
           _ = try? world.perform(.run(.milliseconds(100)))
-          ask(world, &told)
+          recordWaitReasons(world, &results)
         }
         let rest = Duration(microseconds: end.microseconds - world.now.microseconds)
         _ = try? world.perform(.run(rest))
-        ask(world, &told)
+        recordWaitReasons(world, &results)
       } else {
         _ = try? world.perform(command)
-        ask(world, &told)
+        recordWaitReasons(world, &results)
       }
     }
   }
 
-  private static func ask(_ world: World, _ told: inout Results) {
-    guard let known = world.protocol else { return }
+  private static func recordWaitReasons(_ world: World, _ results: inout Results) {
+    guard let replicationProtocol = world.protocol else { return }
     let formatter = EventFormatter(world)
-    for waiting in world.progress() { told.examples.note(waiting.reason, formatter) }
+    for waiting in world.progress() { results.examples.record(waiting.reason, formatter) }
     for replica in world.machines {
       for n in 1...3 {
-        for milestone in [Milestone.all(in: known)[0], .executed] {
+        for milestone in [Milestone.all(in: replicationProtocol)[0], .executed] {
           guard let reason = world.whyNot(milestone, SequenceNumber(n), at: replica) else {
             continue
           }
-          told.examples.note(reason, formatter)
+          results.examples.record(reason, formatter)
         }
       }
     }

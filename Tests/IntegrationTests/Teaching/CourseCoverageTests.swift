@@ -8,47 +8,50 @@ import Testing
 import TmuxSupport
 
 @Suite struct `The course` {
-  private static func pages(in folder: String) throws -> [String] {
-    try RepositoryFiles.folders(in: folder).filter { $0.hasSuffix(".pbft") }.map {
+  private static func scenarioPaths(in folder: String) throws -> [String] {
+    try RepositoryFiles.entryNames(in: folder).filter { $0.hasSuffix(".pbft") }.map {
       "\(folder)/\($0)"
     }
   }
 
   /// Returns the lessons, sorted by the number that starts each name.
   private static func lessons() throws -> [(name: String, scenario: Scenario)] {
-    try pages(in: "demos").map { path in
+    try scenarioPaths(in: "demos").map { path in
       (String(path.dropFirst(6).dropLast(5)), try Scenario(parsing: RepositoryFiles.text(of: path)))
-    }.sorted { number($0.name) < number($1.name) }
+    }.sorted { lessonNumber($0.name) < lessonNumber($1.name) }
   }
 
-  private static func number(_ name: String) -> Int { Int(name.prefix { $0.isNumber }) ?? 0 }
+  private static func lessonNumber(_ name: String) -> Int { Int(name.prefix { $0.isNumber }) ?? 0 }
 
-  @Test func `each lesson has an audience, duration, paper section, topic and two questions`() throws
+  @Test func `each lesson has an audience, duration, paper section, topic and two questions`()
+    throws
   {
     let lessons = try Self.lessons()
-    #expect(lessons.map { Self.number($0.name) } == Array(1...lessons.count) && lessons.count >= 21)
+    #expect(
+      lessons.map { Self.lessonNumber($0.name) } == Array(1...lessons.count) && lessons.count >= 21)
     for (name, scenario) in lessons {
-      let about = scenario.about
+      let about = scenario.metadata
       #expect(about.audience != nil && about.minutes != nil && !about.sections.isEmpty, "\(name)")
       #expect(!about.topics.isEmpty && scenario.questions.count >= 2, "\(name)")
-      for before in about.needs {
-        let place = lessons.firstIndex { $0.name == before }
-        #expect(place.map { $0 < Self.number(name) - 1 } == true, "\(name) needs \(before)")
+      for prerequisite in about.prerequisites {
+        let index = lessons.firstIndex { $0.name == prerequisite }
+        #expect(
+          index.map { $0 < Self.lessonNumber(name) - 1 } == true, "\(name) needs \(prerequisite)")
       }
     }
   }
 
   @Test func `every course topic that is not deferred has a lesson, exercise or quiz`() throws {
-    let exercises = try Self.pages(in: "demos/exercises").map {
+    let exercises = try Self.scenarioPaths(in: "demos/exercises").map {
       try Scenario(parsing: RepositoryFiles.text(of: $0))
     }
-    let pages = try Self.lessons().map(\.scenario) + exercises
-    for topic in CourseTopic.allCases where !topic.isLater {
+    let scenarios = try Self.lessons().map(\.scenario) + exercises
+    for topic in CourseTopic.allCases where !topic.isUncovered {
       #expect(
-        pages.contains { $0.about.topics.contains(topic) }
+        scenarios.contains { $0.metadata.topics.contains(topic) }
           || QuizKind.allCases.contains { $0.topic == topic }, "\(topic)")
     }
-    #expect(CourseTopic.allCases.count(where: \.isLater) == 1)
+    #expect(CourseTopic.allCases.count(where: \.isUncovered) == 1)
   }
 
   @Test func `the manual's course index matches the outline of the lessons`() throws {
@@ -66,8 +69,7 @@ import TmuxSupport
       """, at: "Sources/pbftscope/Manual.docc/Course.md")
   }
 
-  @Test func `every lesson and exercise passes the check command`() throws
-  {
+  @Test func `every lesson and exercise passes the check command`() throws {
     let result = try Program.run("check demos/*.pbft demos/exercises/*.pbft")
     #expect(result.status == 0, "\(result.output)")
     #expect(result.output.split(separator: "\n").count >= 45)
@@ -76,20 +78,20 @@ import TmuxSupport
   @Test func `no exercise is solved by waiting, and each model solution earns full marks`()
     throws
   {
-    let pages = try Self.pages(in: "demos/exercises")
-    #expect(pages.count >= 20)
-    for page in pages {
-      let exercise = try Exercise(Scenario(parsing: RepositoryFiles.text(of: page)))
+    let paths = try Self.scenarioPaths(in: "demos/exercises")
+    #expect(paths.count >= 20)
+    for path in paths {
+      let exercise = try Exercise(Scenario(parsing: RepositoryFiles.text(of: path)))
       func grade(_ text: String) -> Grade {
-        exercise.grade(Submission(page, parsing: text, in: exercise.history.world))
+        exercise.grade(Submission(path, parsing: text, in: exercise.history.world))
       }
-      #expect(exercise.goalsReachedByWaiting.isEmpty, "\(page)")
+      #expect(exercise.goalsReachedByWaiting.isEmpty, "\(path)")
       for waiting in ["", "run 2s\nstep 3", "run 30s", "run 700s"] {
-        #expect(grade(waiting).points == 0, "\(page) gives points for `\(waiting)`")
+        #expect(grade(waiting).points == 0, "\(path) gives points for `\(waiting)`")
       }
       let solution = grade(exercise.assignment.solution.map(\.text).joined(separator: "\n"))
-      #expect(solution.hasFullMarks && solution.problem == nil, "\(page): \(solution)")
-      #expect(!exercise.assignment.hints.isEmpty, "\(page)")
+      #expect(solution.hasFullMarks && solution.problem == nil, "\(path): \(solution)")
+      #expect(!exercise.assignment.hints.isEmpty, "\(path)")
     }
   }
 
@@ -110,13 +112,13 @@ import TmuxSupport
 
 @Suite struct `Quiz and grades on the command line` {
   @Test func `a quiz reads answers from a pipe and is reproducible from its seed`() throws {
-    let told = try Program.shell(
+    let firstRun = try Program.shell(
       "yes 1 | head -5 | '\(builtProgram("pbftscope"))' quiz --count 5 --seed 3")
-    #expect(told.status == 0 && told.output.contains("5 of 5: "))
-    #expect(told.output.contains(#/\d of 5 right/#))
-    let again = try Program.shell(
+    #expect(firstRun.status == 0 && firstRun.output.contains("5 of 5: "))
+    #expect(firstRun.output.contains(#/\d of 5 right/#))
+    let secondRun = try Program.shell(
       "yes 1 | head -5 | '\(builtProgram("pbftscope"))' quiz --count 5 --seed 3")
-    #expect(again.output == told.output)
+    #expect(secondRun.output == firstRun.output)
   }
 
   @Test(arguments: [
@@ -127,29 +129,33 @@ import TmuxSupport
     ("grade demos/1-normal-case.pbft README.md", "no task"),
     ("outline --html", "expected a lesson"),
   ])
-  func `invalid quiz, grade and outline arguments exit 2 with an explanation`(arguments: String, part: String) throws {
+  func `invalid quiz, grade and outline arguments exit 2 with an explanation`(
+    arguments: String, expectedText: String
+  ) throws {
     let result = try Program.run(arguments)
-    #expect(result.status == 2 && result.output.contains(part), "\(result.output)")
+    #expect(result.status == 2 && result.output.contains(expectedText), "\(result.output)")
   }
 
-  @Test func `grading a folder handles clashing names, links, subfolders and odd file names`() throws {
+  @Test func `grading a folder handles clashing names, links, subfolders and odd file names`()
+    throws
+  {
     let scratch = try ScratchDirectory()
     let folder = "'\(scratch.path)/all'"
-    let made = try Program.shell(
+    let setUp = try Program.shell(
       """
       mkdir -p \(folder)/ && cd \(folder) && echo heal > anna.txt && echo heal > anna.md && \
       ln -s anna.txt bob.txt && printf 'heal\\n' > "$(printf 'x\\nok 9')" && mkdir carol && echo heal > carol/answer.txt
       """)
-    #expect(made.status == 0, "\(made.output)")
+    #expect(setUp.status == 0, "\(setUp.output)")
     let grade = "grade exercises/02-two-and-two \(folder)"
-    let told = try Program.run(grade).output
-    #expect(told.contains("4 of 4 submissions reached every goal") && !told.contains("\nok 9"))
+    let report = try Program.run(grade).output
+    #expect(report.contains("4 of 4 submissions reached every goal") && !report.contains("\nok 9"))
     let written = try Program.run("\(grade) --format gradescope -o '\(scratch.path)/out'")
     #expect(written.status == 0, "\(written.output)")
     let reports = try FileManager.default.contentsOfDirectory(atPath: "\(scratch.path)/out")
     #expect(reports.count == 4 && reports.contains("carol-answer.json"), "\(reports)")
-    let odd = try Program.shell("cd \(folder) && : > \"$(printf 'M\\374.txt')\"")
-    #expect(odd.status == 0)
+    let nonUTF8SetUp = try Program.shell("cd \(folder) && : > \"$(printf 'M\\374.txt')\"")
+    #expect(nonUTF8SetUp.status == 0)
     #expect(try Program.run(grade).output.contains("a name that is not UTF-8"))
   }
 
@@ -166,12 +172,12 @@ import TmuxSupport
     #expect(try Program.run("\(grade)/wrong.txt --format exercism").status == 0)
     // `prove` comes with Perl, which is on every system that has Git.
     let program = builtProgram("pbftscope")
-    let proved = try Program.shell(
+    let proveResult = try Program.shell(
       "'\(program)' \(grade) --format tap > \(scratch.path)/all.tap; prove -e cat \(scratch.path)/all.tap"
     )
     #expect(
-      proved.output.contains("Failed") && !proved.output.contains("Parse errors"),
-      "\(proved.output)")
+      proveResult.output.contains("Failed") && !proveResult.output.contains("Parse errors"),
+      "\(proveResult.output)")
     for format in ["json", "ctrf"] {
       let text = try Program.run("\(grade) --format \(format)").output
       let value = try JSONSerialization.jsonObject(with: Data(text.utf8)) as? [String: Any]

@@ -7,7 +7,7 @@ import Testing
 
   init() throws { scratch = try ScratchDirectory() }
 
-  private func make(_ files: [String: String]) throws {
+  private func createFiles(_ files: [String: String]) throws {
     for (name, text) in files {
       let path = "\(scratch.path)/\(name)"
       try FileManager.default.createDirectory(
@@ -40,10 +40,11 @@ import Testing
     return try #require((json as? [String: Any])?["score"] as? Int)
   }
 
-  @Test func `each student gets a separate result file, even with similar or very long names`() throws
+  @Test func `each student gets a separate result file, even with similar or very long names`()
+    throws
   {
     let long = String(repeating: "x", count: 250)
-    try make([
+    try createFiles([
       "all/anna.meier.txt": "heal", "all/anna.schmidt.txt": "crash R0", "all/anna-2.txt": "heal",
       "all/eva/maria-answer.txt": "crash R0", "all/eva-maria/answer.txt": "heal",
       "all/\(long)1.txt": "heal", "all/\(long)2.txt": "crash R0",
@@ -60,7 +61,7 @@ import Testing
   }
 
   @Test func `grading understands the file names of a Canvas download`() throws {
-    try make([
+    try createFiles([
       "all/meieranna_101_901_about.pdf": "%PDF-1.7", "all/meieranna_101_902_answer.txt": "heal",
       "all/libo_LATE_102_903_a.txt": "crash R0", "all/libo_LATE_102_904_b.txt": "heal",
       "all/libo_103_905_answer.docx": "PK\u{3}\u{4}..", "all/roeeva_104_text.html": "<p>heal</p>",
@@ -80,7 +81,7 @@ import Testing
 
   @Test(arguments: ["all", "all/course", "all/course/*"])
   func `grading understands the folder layout of a Moodle download`(argument: String) throws {
-    try make([
+    try createFiles([
       "all/course/Anna Meier_11_assignsubmission_file_/README.md": "Run it with pbftscope.",
       "all/course/Anna Meier_11_assignsubmission_file_/work/answer.txt": "heal",
       "all/course/Anna Meier_11_assignsubmission_onlinetext_/onlinetext.html": "<p>Hi</p>",
@@ -92,12 +93,13 @@ import Testing
 
   #if os(Linux)
     @Test(arguments: ["all", "all/*"])
-    func `grading copes with odd file names, broken links and named pipes`(argument: String) throws {
-      try make(["all/Anna.txt": "heal", "all/anna.txt": "", "all/anna.pdf": "%PDF-1.7"])
-      let made = try Program.shell(
+    func `grading copes with odd file names, broken links and named pipes`(argument: String) throws
+    {
+      try createFiles(["all/Anna.txt": "heal", "all/anna.txt": "", "all/anna.pdf": "%PDF-1.7"])
+      let setUp = try Program.shell(
         "cd '\(scratch.path)/all' && echo heal > \"$(printf 'M\\374ller.txt')\" && mkfifo pipe && ln -s gone link"
       )
-      #expect(made.status == 0)
+      #expect(setUp.status == 0)
       #expect(try points(argument).sorted() == ["Anna,5", "Müller,5", "anna,0"])
     }
   #endif
@@ -105,15 +107,21 @@ import Testing
   @Test(arguments: [
     "upload -o results.json", "upload/* -o results.json", "upload > results.json",
   ])
-  func `an upload with extra files still gives a single Gradescope results file`(arguments: String) throws {
-    try make(["upload/README.md": "Hello", "upload/about.txt": "Me", "upload/answer.txt": "heal"])
+  func `an upload with extra files still gives a single Gradescope results file`(arguments: String)
+    throws
+  {
+    try createFiles([
+      "upload/README.md": "Hello", "upload/about.txt": "Me", "upload/answer.txt": "heal",
+    ])
     let result = try run("grade \(Self.exercise) --format gradescope \(arguments)")
     #expect(result.status == 0, "\(result.output)")
     #expect(try score("results.json") == 5)
   }
 
   @Test func `a student's seed is derived from the file name without its extension`() throws {
-    try make(["all/anna.txt": "heal", "all/anna.meier.txt": "heal", "all/bob/answer.txt": "heal"])
+    try createFiles([
+      "all/anna.txt": "heal", "all/anna.meier.txt": "heal", "all/bob/answer.txt": "heal",
+    ])
     let all = try run("grade \(Self.exercise) all --seed-from file").output
     for (file, name) in [
       ("anna", "anna"), ("anna.meier", "anna.meier"), ("bob/answer", "bob-answer"),
@@ -124,12 +132,13 @@ import Testing
   }
 
   @Test func `an "in pbft" prefix does not let a submission change an exercise's rules`() throws {
-    try make(["rule-by-in.txt": "in pbft rule quorum off\n"])
+    try createFiles(["rule-by-in.txt": "in pbft rule quorum off\n"])
     let output = try run("grade exercises/19-no-number-left rule-by-in.txt").output
     #expect(output.contains("0 of 4") && output.contains("rules cannot be changed here"))
   }
 
-  @Test func `a session from an earlier release is graded and counts as a solved exercise`() throws {
+  @Test func `a session from an earlier release is graded and counts as a solved exercise`() throws
+  {
     let session = "Tests/Released/07f9d94/sessions/exercise-two-and-two.pbft"
     #expect(try Program.run("grade \(Self.exercise) \(session)").output.contains("5 of 5"))
     let opened = try Program.run("--plain \(session) < /dev/null").output
@@ -139,7 +148,7 @@ import Testing
   }
 
   @Test func `a saved session and a journal from plain mode can both be graded`() throws {
-    try make(["typed": "continue\ncrash R0\nback\nheal\nsave \"anna.pbft\"\n"])
+    try createFiles(["typed": "continue\ncrash R0\nback\nheal\nsave \"anna.pbft\"\n"])
     let played = try Program.shell(
       "cd '\(scratch.path)' && XDG_STATE_HOME=\"$PWD\" '\(Program.path)' --plain \(Self.exercise) < typed"
     )
@@ -149,7 +158,7 @@ import Testing
   }
 
   @Test func `the check command warns if an exercise gives points just for waiting`() throws {
-    try make(["wait.pbft": "request alice get x\ntask \"Wait.\"\ngoal R1 prepared 1\n"])
+    try createFiles(["wait.pbft": "request alice get x\ntask \"Wait.\"\ngoal R1 prepared 1\n"])
     let result = try run("check wait.pbft")
     #expect(result.status == 0)
     #expect(result.output.contains("wait.pbft:3:1: warning: a student who only waits"))

@@ -8,7 +8,9 @@ import Testing
     ("20-batches --stop 6", "4 requests shared 24 messages"),
     ("24-can-five-stand-two --stop 9", "needs 4 of 5 VIEW-CHANGEs"),
   ])
-  func `the labels at a lesson's stop describe the cluster's state correctly`(arguments: String, label: String) throws {
+  func `the labels at a lesson's stop describe the cluster's state correctly`(
+    arguments: String, label: String
+  ) throws {
     let screen = try Program.run("shot \(arguments)").output
     #expect(screen.contains(label), "\(screen)")
   }

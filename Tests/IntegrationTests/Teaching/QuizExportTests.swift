@@ -10,7 +10,9 @@ import Testing
     quiz = "quiz \(try scratch.file("request alice get x\n")) --kind tolerance"
   }
 
-  @Test func `a quiz export warns on stderr if there are fewer distinct questions than requested`() throws {
+  @Test func `a quiz export warns on stderr if there are fewer distinct questions than requested`()
+    throws
+  {
     let result = try Program.run(
       "quiz --kind tolerance --count 40 --export gift > \(scratch.path)/bank.gift")
     #expect(result.status == 0)

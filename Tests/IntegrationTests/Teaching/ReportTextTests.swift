@@ -22,7 +22,9 @@ import Testing
     try #require(JSONSerialization.jsonObject(with: Data(json.utf8)) as? [String: Any])
   }
 
-  @Test func `a JUnit report is well-formed XML with a zero-width joiner after an ampersand`() throws {
+  @Test func `a JUnit report is well-formed XML with a zero-width joiner after an ampersand`()
+    throws
+  {
     let xml = try report("junit", of: "a&\u{200d}\n", named: "b\"\u{301}.txt")
     let document = try XMLDocument(data: Data(xml.utf8))
     let failure = try #require(try document.nodes(forXPath: "//failure").first?.stringValue)
@@ -34,8 +36,10 @@ import Testing
   @Test func `a file name cannot turn TAP failures into passes`() throws {
     let tap = try report("tap", of: "run 30s\n", named: ##"a\# TODO.txt"##)
     #expect(tap.contains(##"a\\\# TODO"##), "\(tap)")
-    let proved = try Program.shell("prove -e cat '\(try scratch.file(tap, "all.tap"))'")
-    #expect(proved.status == 1 && proved.output.contains("Result: FAIL"), "\(proved.output)")
+    let proveResult = try Program.shell("prove -e cat '\(try scratch.file(tap, "all.tap"))'")
+    #expect(
+      proveResult.status == 1 && proveResult.output.contains("Result: FAIL"),
+      "\(proveResult.output)")
   }
 
   @Test func `Gradescope shows a learner's markup as text`() throws {

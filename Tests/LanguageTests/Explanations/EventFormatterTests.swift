@@ -26,10 +26,10 @@ private func prepare(_ digest: Digest) -> Message {
       Values(.held, .min, .offered, .max, .timestamp, 3, .lastTimestamp, 4),
     ]
     for value in values {
-      for finding in [
+      for result in [
         RuleResult.accepted(rule, value), .kept(rule, value), .refused(rule, value),
       ] {
-        let sentence = formatter.sentence(finding)
+        let sentence = formatter.sentence(result)
         #expect(!sentence.isEmpty)
         #expect(!sentence.contains("Optional") && !sentence.contains("\n"))
       }
@@ -63,7 +63,8 @@ private func prepare(_ digest: Digest) -> Message {
       "the receiver is already in view 1, not view 0 (section 4.2)"
     ),
     (
-      .kept(.voteForOtherDigest, Values(.held, digestA.number, .offered, digestB.number)),
+      .kept(
+        .voteForOtherDigest, Values(.held, digestA.integerPrefix, .offered, digestB.integerPrefix)),
       "the vote for B is stored but not counted, because the accepted PRE-PREPARE is for A (section 4.2)"
     ),
     (
@@ -75,8 +76,8 @@ private func prepare(_ digest: Digest) -> Message {
       "the timeout doubles with each consecutive view change and is 4s for view 2"
     ),
   ])
-  func `the sentence for a rule result includes its values`(finding: RuleResult, sentence: String) {
-    #expect(formatter.sentence(finding) == sentence)
+  func `the sentence for a rule result includes its values`(result: RuleResult, sentence: String) {
+    #expect(formatter.sentence(result) == sentence)
   }
 
   @Test func `a digest is named by its letter, as "null", or by its first hex digits`() {
@@ -88,11 +89,11 @@ private func prepare(_ digest: Digest) -> Message {
   }
 
   @Test func `a receive event formats as a sentence and as a plain trace line`() {
-    let finding = RuleResult.accepted(.prepareCounts, Values(.have, 2, .need, 2, .n, 1))
+    let result = RuleResult.accepted(.prepareCounts, Values(.have, 2, .need, 2, .n, 1))
     let traceEvent = TraceEvent(
       step: 16, time: Instant(microseconds: 342_000),
       kind: .receive(
-        id: 31, prepare(digestA), from: r2, to: .replica(ReplicaID(1)), finding))
+        id: 31, prepare(digestA), from: r2, to: .replica(ReplicaID(1)), result))
     #expect(
       formatter.sentence(traceEvent)
         == "R1 receives PREPARE v0 seq 1 A from R2: 2 of 2 matching PREPAREs (2f needed)")
@@ -149,7 +150,7 @@ private func prepare(_ digest: Digest) -> Message {
     var lines: [String] = []
     for command in scenario.commands {
       let traceEvents = try world.perform(command)
-      let formatter = EventFormatter(digests: world.letters, cluster: world.cluster)
+      let formatter = EventFormatter(digests: world.requestLabels, cluster: world.cluster)
       for traceEvent in traceEvents {
         let sentence = formatter.sentence(traceEvent)
         #expect(!sentence.isEmpty && !sentence.contains("Optional"))
@@ -202,7 +203,9 @@ private func prepare(_ digest: Digest) -> Message {
       "from now on R3 sends PRE-PREPAREs although it is a backup (usurp), in view 0 to view 2"
     ),
   ])
-  func `the sentence for a Byzantine behaviour includes its parameters`(line: String, sentence: String) throws {
+  func `the sentence for a Byzantine behaviour includes its parameters`(
+    line: String, sentence: String
+  ) throws {
     let command = try Command(parsing: line, in: Vocabulary())
     let traceEvent = TraceEvent(
       step: 1, time: Instant(microseconds: 0), kind: .fault(command))
@@ -231,13 +234,13 @@ private func prepare(_ digest: Digest) -> Message {
       try Scenario(parsing: "restart R2 amnesia\ncorrupt R1\ntimers tie\ntimers spread").commands
         == [
           .restartEmpty(ReplicaID(2)), .corruptState(ReplicaID(1)),
-          .spreadTimers(by: .seconds(0)), .spreadTimers(by: World.ordinarySpread),
+          .spreadTimers(by: .seconds(0)), .spreadTimers(by: World.defaultTimerGap),
         ])
-    let races = [Duration.seconds(0), .milliseconds(250)].map {
+    let timerSentences = [Duration.seconds(0), .milliseconds(250)].map {
       formatter.sentence(TraceEvent(step: 1, time: .start, kind: .fault(.spreadTimers(by: $0))))
     }
     #expect(
-      races == [
+      timerSentences == [
         "all running view-change timers now expire together, at the latest of their deadlines",
         "the running view-change timers now expire 250ms apart, "
           + "in order of replica number",
@@ -251,7 +254,9 @@ private func prepare(_ digest: Digest) -> Message {
     )
   }
 
-  @Test func `a replica restarted with an empty disk is called faulty in PBFT, but not in VR`() throws {
+  @Test func `a replica restarted with an empty disk is called faulty in PBFT, but not in VR`()
+    throws
+  {
     func sentences(_ name: String) throws -> [String] {
       let scenario = try Scenario(
         parsing: "world protocol=\(name) scheme=ideal\ncrash R1\nrestart R1 amnesia")

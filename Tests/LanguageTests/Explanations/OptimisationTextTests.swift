@@ -20,9 +20,12 @@ import Testing
     """
 
   @Test(arguments: ["n=4", "n=5 requests=signed"])
-  func `the sentences for a run with MACs cover each feature and never say "signed by"`(settings: String) throws {
-    let all = "auth=macs tentative=on reads=fast digest-replies=on scheme=ideal"
-    var player = ScenarioPlayer(try Scenario(parsing: "world \(all) \(settings)\n\(Self.run)"))
+  func `the sentences for a run with MACs cover each feature and never say "signed by"`(
+    settings: String
+  ) throws {
+    let allOptimisations = "auth=macs tentative=on reads=fast digest-replies=on scheme=ideal"
+    var player = ScenarioPlayer(
+      try Scenario(parsing: "world \(allOptimisations) \(settings)\n\(Self.run)"))
     try player.play()
     let (history, formatter) = (player.history, player.history.world.formatter)
     var lines: Set<String> = []
@@ -74,7 +77,9 @@ import Testing
     (.refused(.digestReply, Values(.replica, 1)), "R1 did not send the result"),
     (.notYet(.digestReply, Values(.replica, 1)), "from R1 has not arrived (section 5.1)"),
   ])
-  func `the different outcomes of one rule get different sentences`(result: RuleResult, part: String) {
+  func `the different outcomes of one rule get different sentences`(
+    result: RuleResult, part: String
+  ) {
     #expect(EventFormatter().sentence(result).contains(part))
   }
 

@@ -18,7 +18,7 @@ import Testing
   }
 
   private func answer(_ question: String, in world: World) throws -> [String] {
-    let formatter = EventFormatter(digests: world.letters, cluster: world.cluster)
+    let formatter = EventFormatter(digests: world.requestLabels, cluster: world.cluster)
     let query = try Query(parsing: question, in: Vocabulary(Self.configuration))
     #expect(try Query(parsing: query.text, in: Vocabulary(Self.configuration)) == query)
     return formatter.answer(query, in: world)
@@ -47,32 +47,34 @@ import Testing
       try answer("why R1 pre-prepared 99", in: stuck).first?
         .hasPrefix("R1 has not pre-prepared seq 99") == true)
 
-    let calm = try world(["request alice put x 1", "run 1s"])
+    let healthy = try world(["request alice put x 1", "run 1s"])
     #expect(
-      try answer("why R1 pre-prepared 1", in: calm) == [
+      try answer("why R1 pre-prepared 1", in: healthy) == [
         "R1 has pre-prepared seq 1: R0 proposed A in view 0"
       ])
     #expect(
-      try answer("why R1 prepared 1", in: calm) == [
+      try answer("why R1 prepared 1", in: healthy) == [
         "R1 has prepared seq 1 (A in view 0): it has PREPAREs from R1, R2 and R3 (2f = 2 needed)"
       ])
     #expect(
-      try answer("why R1 executed 1", in: calm) == [
+      try answer("why R1 executed 1", in: healthy) == [
         "R1 has executed seq 1 (A in view 0): it has COMMITs from R0, R1, R2 and R3 (2f + 1 = 3 needed)"
       ])
   }
 
-  @Test func `a why query suggests waiting if that suffices, or else the first repair needed`() throws {
-    let ways = [
+  @Test func `a why query suggests waiting if that suffices, or else the first repair needed`()
+    throws
+  {
+    let cases = [
       (["run 130ms"], "run until R2 committed 1"),
       (["crash R1", "crash R3", "run 130ms"], "restart R1"),
       (["partition R0 R1 alice bob | R2 R3", "run 5s"], "heal"),
     ]
-    for (lines, act) in ways {
+    for (lines, remedy) in cases {
       let world = try world(["request alice put x 1"] + lines)
       #expect(
         try answer("why R2 committed 1", in: world).first
-          == "R2 has not committed seq 1 (try `\(act)`):")
+          == "R2 has not committed seq 1 (try `\(remedy)`):")
     }
   }
 
@@ -93,12 +95,14 @@ import Testing
     ("why R1 prepard 1", "prepared"), ("why R1 prepared 0", "start at 1"),
     ("why alice 3", "unexpected"), ("wy", "why"),
   ])
-  func `an invalid why query is rejected with a helpful error`(question: String, part: String) {
+  func `an invalid why query is rejected with a helpful error`(
+    question: String, expectedText: String
+  ) {
     do {
       _ = try Query(parsing: question, in: Vocabulary(Self.configuration))
       Issue.record("\(question) was understood")
     } catch {
-      #expect("\(error)".contains(part), "\(error)")
+      #expect("\(error)".contains(expectedText), "\(error)")
     }
   }
 
@@ -111,8 +115,8 @@ import Testing
       steps += Dictionary(grouping: traceEvents, by: \.step).sorted { $0.key < $1.key }
         .map(\.value)
     }
-    let formatter = EventFormatter(digests: world.letters, cluster: world.cluster)
-    var told: [[String]] = []
+    let formatter = EventFormatter(digests: world.requestLabels, cluster: world.cluster)
+    var explanations: [[String]] = []
     for step in steps {
       for traceEvent in step {
         let lines =
@@ -120,17 +124,17 @@ import Testing
         #expect(lines.allSatisfy { !$0.isEmpty && !$0.contains("Optional") })
         // Every rule result must name the node at which it occurred.
         #expect(!lines.contains { $0.hasPrefix("in this case: ") }, "\(lines)")
-        told.append(lines)
+        explanations.append(lines)
       }
     }
     #expect(
-      told.contains([
+      explanations.contains([
         "R1 starts a view change to view 1",
         "rule timeout (section 4.4): When a backup's view-change timer expires, the backup leaves its view and sends a VIEW-CHANGE for the next view. This rule protects liveness.",
         "at R1: the timer expired in view 0, so the replica starts a view change to view 1",
       ]))
     #expect(
-      told.contains { lines in
+      explanations.contains { lines in
         lines.contains("at R1: 3 of 3 VIEW-CHANGEs (2f + 1 needed), so view 1 starts")
           && lines.contains { $0.hasPrefix("rule new-view-quorum (section 4.4): ") }
       })

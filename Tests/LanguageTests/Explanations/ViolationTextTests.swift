@@ -20,12 +20,12 @@ private let formatter = EventFormatter(digests: [digestA, digestB])
   }
 
   @Test func `each invariant's violation sentence gives the conflicting values`() {
-    let one = Violation.Witness(
+    let firstWitness = Violation.Witness(
       ReplicaID(1), digestA, result: "a", at: SequenceNumber(1))
-    let other = Violation.Witness(
+    let secondWitness = Violation.Witness(
       ReplicaID(3), digestA, result: "ba", at: SequenceNumber(2))
     let request = RequestName(ClientID(0), Timestamp(1))
-    func told(
+    func violationSentence(
       _ invariant: Invariant, _ witnesses: [Violation.Witness], accepted: String? = nil,
       window: Violation.Window? = nil
     ) -> String {
@@ -35,36 +35,39 @@ private let formatter = EventFormatter(digests: [digestA, digestB])
           window: window))
     }
     #expect(
-      told(.oneResult, [one, other])
+      violationSentence(.oneResult, [firstWitness, secondWitness])
         == "one-result is violated for alice/1: correct replicas got different results for the same request (R1 executed it at seq 1 with result a, R3 executed it at seq 2 with result ba)"
     )
     #expect(
-      told(.exactlyOnce, [one, other])
+      violationSentence(.exactlyOnce, [firstWitness, secondWitness])
         == "exactly-once is violated: R1 executed alice/1 twice, at seq 1 with result a and seq 2 with result ba"
     )
     #expect(
-      told(.onlyRequested, [one])
+      violationSentence(.onlyRequested, [firstWitness])
         == "only-requested is violated: R1 executed alice/1 at seq 2, but alice never sent that request"
     )
     #expect(
-      told(.checkpointsEqual, [one, .init(ReplicaID(2), digestB)])
+      violationSentence(.checkpointsEqual, [firstWitness, .init(ReplicaID(2), digestB)])
         == "checkpoints-equal is violated at seq 2: correct replicas took different checkpoints (R1 has A, R2 has B)"
     )
     #expect(
-      told(
-        .withinWindow, [one],
+      violationSentence(
+        .withinWindow, [firstWitness],
         window: Violation.Window(low: SequenceNumber(5), high: SequenceNumber(15)))
         == "within-window is violated: R1 accepted or executed seq 2 outside its watermarks (h = 5, H = 15)"
     )
     #expect(
-      told(.clientAgrees, [one], accepted: "LIE")
+      violationSentence(.clientAgrees, [firstWitness], accepted: "LIE")
         == "client-agrees is violated: alice accepted LIE for alice/1, but R1 executed it at seq 1 with result a"
     )
     #expect(
-      told(.clientAgrees, [], accepted: "LIE").hasSuffix("but no correct replica has executed it"))
+      violationSentence(.clientAgrees, [], accepted: "LIE").hasSuffix(
+        "but no correct replica has executed it"))
   }
 
-  @Test func `the guarantee sentence compares the fault count with f and names faulty replicas`() throws {
+  @Test func `the guarantee sentence compares the fault count with f and names faulty replicas`()
+    throws
+  {
     var world = World(Configuration(scheme: .ideal))
     #expect(formatter.sentence(world.guarantee) == "0 faulty, 1 tolerated")
     _ = try world.perform(.crash(ReplicaID(3)))
@@ -81,6 +84,6 @@ private let formatter = EventFormatter(digests: [digestA, digestB])
       formatter.sentence(world.guarantee)
         == "1 faulty, 1 tolerated: the guarantee holds (R0 misbehaved earlier)")
     _ = try world.perform(.silence(ReplicaID(3)))
-    #expect(world.guarantee.isVoid && world.guarantee.faults.allSatisfy(\.isForGood))
+    #expect(world.guarantee.exceedsTolerance && world.guarantee.faults.allSatisfy(\.isPermanent))
   }
 }

@@ -125,7 +125,9 @@ import Testing
   ]
 
   @Test(arguments: situations)
-  func `a waiting request gets the expected explanation and at least one remedy`(situation: Situation) throws {
+  func `a waiting request gets the expected explanation and at least one remedy`(
+    situation: Situation
+  ) throws {
     let base = Configuration(
       leastLatency: .milliseconds(60), mostLatency: .milliseconds(60), scheme: .ideal)
     let configuration = try Configuration(
@@ -134,7 +136,7 @@ import Testing
     for line in situation.lines {
       _ = try world.perform(Command(parsing: line, in: Vocabulary(configuration)))
     }
-    let formatter = EventFormatter(digests: world.letters, cluster: world.cluster)
+    let formatter = EventFormatter(digests: world.requestLabels, cluster: world.cluster)
     let sentences = world.progress().map { formatter.sentence($0) }
     #expect(sentences.first == situation.sentence)
     for waiting in world.progress() { #expect(!waiting.reason.remedies.isEmpty) }

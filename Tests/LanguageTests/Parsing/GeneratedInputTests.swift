@@ -23,17 +23,17 @@ import Testing
   private let size = Size(columns: 80, rows: 24)
 
   /// Returns a scenario that ends with two branches, one request executed and another in progress.
-  private func opening(_ cluster: String) -> String {
+  private func setUpScenario(_ cluster: String) -> String {
     "\(cluster)\nrequest alice append x a\nrun 500ms\ncrash R1\nback 1\nrequest bob append x b\nrun 120ms\n"
   }
 
   private func model(_ cluster: String) throws -> (Model, SyntaxGenerator) {
-    let scenario = try Scenario(parsing: opening(cluster))
+    let scenario = try Scenario(parsing: setUpScenario(cluster))
     var model = Model(history: History(scenario.configuration), lesson: Lesson(scenario))
     _ = model.handleLine("next") { _ in }
     try #require(model.history.branches.count == 2)
-    var generator = SyntaxGenerator(seed: Seeds.chosen ?? 1)
-    generator.machines = model.world.machines.count
+    var generator = SyntaxGenerator(seed: Seeds.fromEnvironment ?? 1)
+    generator.replicaCount = model.world.machines.count
     return (model, generator)
   }
 
@@ -47,7 +47,7 @@ import Testing
     var lines =
       ["in vr,paxos crash R0", "why", "why bob"]
       + TabQuery.all.flatMap { $0.pattern == $0.name ? [$0.name] : [$0.name, "\($0.name) 1"] }
-    lines += Milestone.allCases.map { "why R1 \($0.word) 2" }
+    lines += Milestone.allCases.map { "why R1 \($0.name) 2" }
     for _ in 0..<4 {
       lines += (0..<SyntaxGenerator.commandForms).map { generator.command(form: $0).text }
       lines += (0..<SyntaxGenerator.timeForms).map { generator.timeCommand(form: $0).text }
@@ -57,11 +57,11 @@ import Testing
     )
     _ = start.update(.resize(size))
     for line in lines {
-      var (model, said) = (start, "")
-      _ = model.handleLine(line) { said += $0 + " " }
+      var (model, output) = (start, "")
+      _ = model.handleLine(line) { output += $0 + " " }
       // Only `note`, and a `run` during which nothing happens, may succeed without output.
       let maySucceedSilently = line.hasPrefix("note") || line.hasPrefix("run ")
-      if !said.isEmpty || !maySucceedSilently { expectSentence(said, line) }
+      if !output.isEmpty || !maySucceedSilently { expectSentence(output, line) }
       model.cursor.tab = generator.pick(Tab.allCases)
       _ = model.update(.key(.right))
       _ = draw(model, size)
@@ -69,31 +69,33 @@ import Testing
   }
 
   @Test(arguments: clusters)
-  func `random conditions and command sequences work or are rejected with a sentence`(cluster: String) throws {
-    let (start, first) = try model(cluster)
-    var (generator, done) = (first, 0)
+  func `random conditions and command sequences work or are rejected with a sentence`(
+    cluster: String
+  ) throws {
+    let (start, initialGenerator) = try model(cluster)
+    var (generator, performedCount) = (initialGenerator, 0)
     for _ in 0..<12 {
       var world = start.world
       for form in (0..<SyntaxGenerator.commandForms).shuffled(using: &generator.random) {
         let (command, condition) = (generator.command(form: form), generator.condition(depth: 1))
         do throws(CommandError) {
           _ = try world.perform(command)
-          done += 1
+          performedCount += 1
         } catch { expectSentence(error.description, command.text) }
         do throws(CommandError) {
-          try world.resolve(condition)
+          try world.validate(condition)
           #expect(world.holds(.not(condition)) != world.holds(condition))
-          _ = world.formatter.whyPassed(condition, in: world)
+          _ = world.formatter.whyUnreachable(condition, in: world)
           if form % 8 == 0 { _ = world.formatter.whyNot(condition, in: world) }
         } catch { expectSentence(error.description, condition.text) }
       }
     }
-    #expect(done > 100)
+    #expect(performedCount > 100)
   }
 
   @Test(arguments: clusters)
   func `random lesson statements work or are rejected with a sentence`(cluster: String) throws {
-    var (generator, played) = (try model(cluster).1, Set<String>())
+    var (generator, playedKeywords) = (try model(cluster).1, Set<String>())
     // `show`, `point` and `answer` are repeated, because each has many variants.
     let forms = (0..<5).flatMap { _ in
       Array(0..<SyntaxGenerator.lessonForms) + [0, 0, 3, 3, 3, 7, 7, 7, 7, 7, 7]
@@ -102,7 +104,7 @@ import Testing
       (0, "show quorums 0"), (15, "goal 1 executed 2"), (15, "keep 1 not violated"),
     ] {
       do throws(LanguageError) {
-        let scenario = try Scenario(parsing: opening(cluster) + inContext(line, form: form))
+        let scenario = try Scenario(parsing: setUpScenario(cluster) + inContext(line, form: form))
         var model = Model(history: History(scenario.configuration), lesson: Lesson(scenario))
         for _ in 0..<2 {
           _ = model.update(.key(.pageDown))
@@ -112,10 +114,10 @@ import Testing
         var player = ScenarioPlayer(scenario)
         try player.play()
         for failure in player.outcomes.compactMap(\.failure) { expectSentence(failure, line) }
-        played.insert(String(line.prefix { $0 != " " }))
+        playedKeywords.insert(String(line.prefix { $0 != " " }))
       } catch { expectSentence("\(error)", line) }
     }
-    if Seeds.chosen == nil { #expect(Set(lessonWords).subtracting(played) == []) }
+    if Seeds.fromEnvironment == nil { #expect(Set(lessonWords).subtracting(playedKeywords) == []) }
   }
 
   /// Returns a lesson line together with the surrounding lines that make it valid.
@@ -136,20 +138,22 @@ import Testing
   }
 
   @Test(arguments: clusters)
-  func `every key on every tab has an effect or a notice, in each kind of cluster`(cluster: String) throws {
+  func `every key on every tab has an effect or a notice, in each kind of cluster`(cluster: String)
+    throws
+  {
     let start = try model(cluster).0
     let keys = Set(KeyTable.table.flatMap(\.keys)).subtracting([.escape])
-    for page in Tab.allCases {
-      var shown = start
-      if shown.tab != page { _ = shown.update(.key(.character(page.letter))) }
-      #expect(shown.tab == page || shown.notice?.isRefusal == true)
-      let before = draw(shown, size)
+    for tab in Tab.allCases {
+      var modelOnTab = start
+      if modelOnTab.tab != tab { _ = modelOnTab.update(.key(.character(tab.letter))) }
+      #expect(modelOnTab.tab == tab || modelOnTab.notice?.isError == true)
+      let before = draw(modelOnTab, size)
       for key in keys {
-        var model = shown
+        var model = modelOnTab
         let response = model.update(.key(key))
         let hasChanged = draw(model, size) != before
-        #expect(hasChanged || response != .none || model.notice != nil, "\(key) on \(page)")
-        if let notice = model.notice, notice.isRefusal { expectSentence(notice.text, "\(key)") }
+        #expect(hasChanged || response != .none || model.notice != nil, "\(key) on \(tab)")
+        if let notice = model.notice, notice.isError { expectSentence(notice.text, "\(key)") }
         guard model.overlay != nil else { continue }
         for key in [Key.down, .enter] { _ = model.update(.key(key)) }
         _ = draw(model, size)

@@ -149,7 +149,8 @@ import Testing
       "line 1, column 19: unknown rule \"within-watermark\"; did you mean \"within-watermarks\"? (expected a rule such as within-watermarks)"
     ),
   ])
-  func `an invalid command gives a one-line error with its location`(text: String, message: String) {
+  func `an invalid command gives a one-line error with its location`(text: String, message: String)
+  {
     let error = #expect(throws: LanguageError.self) { try Command(parsing: text, in: Vocabulary()) }
     #expect(error?.description == message)
   }
@@ -191,7 +192,7 @@ import Testing
       "load", "save", "to", "line",
     ]
     var random = SplitMix64(2)
-    var understood = 0
+    var parsedCount = 0
     for _ in 0..<4_000 {
       var text = ""
       for _ in 0..<Int.random(in: 0...12, using: &random) {
@@ -199,7 +200,7 @@ import Testing
         if Bool.random(using: &random) { text += " " }
       }
       if let command = try? Command(parsing: text, in: Vocabulary()) {
-        understood += 1
+        parsedCount += 1
         #expect((try? Command(parsing: command.text, in: Vocabulary())) == command)
       }
       _ = try? Condition(parsing: text, in: Vocabulary())
@@ -207,15 +208,15 @@ import Testing
       _ = try? Scenario(parsing: "session 1 \"0.1\"\n" + text)
       _ = try? SessionReader.read("session 1 \"0.1\"\n" + text + "\n", limit: 50)
       if let command = try? TimeCommand(parsing: text, in: Vocabulary()) {
-        understood += 1
+        parsedCount += 1
         #expect((try? TimeCommand(parsing: command.text, in: Vocabulary())) == command)
       }
       if let command = try? FileCommand(parsing: text, in: Vocabulary()) {
-        understood += 1
+        parsedCount += 1
         #expect((try? FileCommand(parsing: command.text, in: Vocabulary())) == command)
       }
       _ = try? Configuration(parsing: text, base: Configuration())
     }
-    #expect(understood > 5)
+    #expect(parsedCount > 5)
   }
 }

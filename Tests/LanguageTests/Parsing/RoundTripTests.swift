@@ -4,7 +4,7 @@ import Simulation
 import Testing
 
 /// A vocabulary with enough replicas and clients for every name that the generator produces.
-private let large = Vocabulary(replicaCount: 13, clientCount: 12)
+private let largeVocabulary = Vocabulary(replicaCount: 13, clientCount: 12)
 
 @Suite struct `The language prints what it parses` {
   @Test(arguments: 0..<SyntaxGenerator.commandForms)
@@ -12,9 +12,9 @@ private let large = Vocabulary(replicaCount: 13, clientCount: 12)
     var generator = SyntaxGenerator(seed: UInt64(form) + 1)
     for _ in 0..<200 {
       let command = generator.command(form: form)
-      let again = try Command(parsing: command.text, in: large)
-      #expect(again == command, "\(command.text)")
-      #expect(again.text == command.text)
+      let reparsed = try Command(parsing: command.text, in: largeVocabulary)
+      #expect(reparsed == command, "\(command.text)")
+      #expect(reparsed.text == command.text)
     }
   }
 
@@ -22,7 +22,9 @@ private let large = Vocabulary(replicaCount: 13, clientCount: 12)
     var generator = SyntaxGenerator(seed: 99)
     for _ in 0..<2_000 {
       let condition = generator.condition(depth: 4)
-      #expect(try Condition(parsing: condition.text, in: large) == condition, "\(condition.text)")
+      #expect(
+        try Condition(parsing: condition.text, in: largeVocabulary) == condition,
+        "\(condition.text)")
     }
   }
 

@@ -5,14 +5,18 @@ import Testing
 
 /// A vocabulary that knows every name the generator produces, so that only the damaged word causes
 /// an error.
-private let large = Vocabulary(replicaCount: 13, clientCount: 12)
+private let largeVocabulary = Vocabulary(replicaCount: 13, clientCount: 12)
 
 @Suite struct `Suggestions in parse errors` {
   /// Replaces the word that starts at `column`, and returns the new line and the old word.
-  private func put(_ word: String, in line: String, at column: Int) -> (line: String, old: String) {
+  private func substitute(_ word: String, in line: String, at column: Int) -> (
+    line: String, old: String
+  ) {
     let scalars = Array(line.unicodeScalars)
-    let signs: [Unicode.Scalar] = [" ", "(", ")", "<", ">", "|", ",", "*", "+", "=", "%", "\""]
-    let end = scalars[(column - 1)...].firstIndex { signs.contains($0) } ?? scalars.count
+    let delimiters: [Unicode.Scalar] = [
+      " ", "(", ")", "<", ">", "|", ",", "*", "+", "=", "%", "\"",
+    ]
+    let end = scalars[(column - 1)...].firstIndex { delimiters.contains($0) } ?? scalars.count
     func text(_ scalars: some Sequence<Unicode.Scalar>) -> String {
       var view = String.UnicodeScalarView()
       view.append(contentsOf: scalars)
@@ -27,7 +31,7 @@ private let large = Vocabulary(replicaCount: 13, clientCount: 12)
   /// Checks that the suggestion in a line's parse error fixes that error.
   ///
   /// Returns whether there was a suggestion.
-  private func suggestsWell(
+  private func checkSuggestion(
     _ line: String, _ parse: (String) throws(LanguageError) -> Void
   ) -> Bool {
     do throws(LanguageError) {
@@ -35,12 +39,12 @@ private let large = Vocabulary(replicaCount: 13, clientCount: 12)
       return false
     } catch {
       guard let nearest = error.nearest else { return false }
-      let (mended, old) = put(nearest, in: line, at: error.column)
+      let (corrected, old) = substitute(nearest, in: line, at: error.column)
       #expect(nearest.lowercased() != old.lowercased(), "\(line): \(error)")
       do throws(LanguageError) {
-        try parse(mended)
+        try parse(corrected)
       } catch let next {
-        #expect(next.column > error.column, "\(line): \(error)\n\(mended): \(next)")
+        #expect(next.column > error.column, "\(line): \(error)\n\(corrected): \(next)")
       }
       return true
     }
@@ -49,17 +53,21 @@ private let large = Vocabulary(replicaCount: 13, clientCount: 12)
   /// Returns the line with one word mistyped, swapped, omitted or repeated.
   private func damaged(_ line: String, _ generator: inout SyntaxGenerator) -> String {
     var words = line.split(separator: " ", omittingEmptySubsequences: false).map(String.init)
-    let place = generator.below(words.count)
+    let index = generator.below(words.count)
     switch generator.below(5) {
-    case 0: words.remove(at: place)
-    case 1: words.insert(words[generator.below(words.count)], at: place)
-    case 2: words.swapAt(place, generator.below(words.count))
+    case 0: words.remove(at: index)
+    case 1: words.insert(words[generator.below(words.count)], at: index)
+    case 2: words.swapAt(index, generator.below(words.count))
     default:
-      var letters = Array(words[place])
+      var letters = Array(words[index])
       guard !letters.isEmpty else { return line }
       let letter = generator.below(letters.count)
-      if generator.coin() { letters.remove(at: letter) } else { letters.insert("e", at: letter) }
-      words[place] = String(letters)
+      if generator.coinFlip() {
+        letters.remove(at: letter)
+      } else {
+        letters.insert("e", at: letter)
+      }
+      words[index] = String(letters)
     }
     return words.joined(separator: " ")
   }
@@ -70,16 +78,17 @@ private let large = Vocabulary(replicaCount: 13, clientCount: 12)
     for round in 0..<3_000 {
       let command = generator.command(form: round % SyntaxGenerator.commandForms)
       let line = damaged(command.text, &generator)
-      if suggestsWell(
-        line, { (text) throws(LanguageError) in _ = try Command(parsing: text, in: large) })
+      if checkSuggestion(
+        line,
+        { (text) throws(LanguageError) in _ = try Command(parsing: text, in: largeVocabulary) })
       {
         suggested += 1
       }
       let condition = damaged(generator.condition(depth: 2).text, &generator)
-      if suggestsWell(
+      if checkSuggestion(
         condition,
         { (text) throws(LanguageError) in
-          _ = try Condition(parsing: text, in: large)
+          _ = try Condition(parsing: text, in: largeVocabulary)
         })
       {
         suggested += 1
@@ -94,13 +103,13 @@ private let large = Vocabulary(replicaCount: 13, clientCount: 12)
     for round in 0..<2_000 {
       let time = generator.timeCommand(form: round % SyntaxGenerator.timeForms)
       let line = damaged(time.text, &generator)
-      let ofPage = suggestsWell(line) { (text) throws(LanguageError) in
-        _ = try Scenario.Statement(parsing: text, in: large)
+      let suggestedAsStatement = checkSuggestion(line) { (text) throws(LanguageError) in
+        _ = try Scenario.Statement(parsing: text, in: largeVocabulary)
       }
-      let ofTime = suggestsWell(line) { (text) throws(LanguageError) in
-        _ = try TimeCommand(parsing: text, in: large)
+      let suggestedAsTimeCommand = checkSuggestion(line) { (text) throws(LanguageError) in
+        _ = try TimeCommand(parsing: text, in: largeVocabulary)
       }
-      suggested += (ofPage ? 1 : 0) + (ofTime ? 1 : 0)
+      suggested += (suggestedAsStatement ? 1 : 0) + (suggestedAsTimeCommand ? 1 : 0)
     }
     #expect(suggested > 500)
   }
@@ -117,7 +126,9 @@ private let large = Vocabulary(replicaCount: 13, clientCount: 12)
     ("R0 idle", "idle applies to the whole cluster (expected idle without a replica before it)"),
     ("timer view-change", "\"timer\" needs a replica (expected a condition such as R0 timer)"),
   ])
-  func `the error for a misplaced word says where the word belongs`(condition: String, message: String) {
+  func `the error for a misplaced word says where the word belongs`(
+    condition: String, message: String
+  ) {
     let error = #expect(throws: LanguageError.self) {
       try Condition(parsing: condition, in: Vocabulary())
     }

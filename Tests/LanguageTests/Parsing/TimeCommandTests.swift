@@ -4,7 +4,7 @@ import Scenarios
 import Simulation
 import Testing
 
-private let large = Vocabulary(replicaCount: 13, clientCount: 12)
+private let largeVocabulary = Vocabulary(replicaCount: 13, clientCount: 12)
 
 @Suite struct `Parsing history and file commands` {
   @Test(arguments: 0..<SyntaxGenerator.timeForms)
@@ -12,9 +12,10 @@ private let large = Vocabulary(replicaCount: 13, clientCount: 12)
     var generator = SyntaxGenerator(seed: UInt64(form) + 500)
     for _ in 0..<200 {
       let command = generator.timeCommand(form: form)
-      #expect(try TimeCommand(parsing: command.text, in: large) == command, "\(command.text)")
       #expect(
-        try Scenario.Statement(parsing: command.text, in: large) == .time(command),
+        try TimeCommand(parsing: command.text, in: largeVocabulary) == command, "\(command.text)")
+      #expect(
+        try Scenario.Statement(parsing: command.text, in: largeVocabulary) == .time(command),
         "\(command.text)")
     }
   }
@@ -79,7 +80,8 @@ private let large = Vocabulary(replicaCount: 13, clientCount: 12)
       "line 1, column 1: `state` is only allowed in a saved session (expected a `session` line before it)"
     ),
   ])
-  func `an invalid history command gives an error with its location`(text: String, message: String) {
+  func `an invalid history command gives an error with its location`(text: String, message: String)
+  {
     let error = #expect(throws: LanguageError.self) {
       try Scenario.Statement(parsing: text, in: Vocabulary())
     }
@@ -88,7 +90,7 @@ private let large = Vocabulary(replicaCount: 13, clientCount: 12)
 
   @Test func `every automatically chosen branch name is valid`() throws {
     var generator = SyntaxGenerator(seed: 77)
-    var opened = 0
+    var branchCount = 0
     for form in 0..<SyntaxGenerator.commandForms {
       for _ in 0..<40 {
         let command = generator.command(form: form)
@@ -97,12 +99,12 @@ private let large = Vocabulary(replicaCount: 13, clientCount: 12)
         history.seek(0)
         // A command that does not apply to this cluster creates no branch.
         guard (try? history.perform(command)) != nil, history.branches.count > 1 else { continue }
-        opened += 1
+        branchCount += 1
         let name = history.branches[1].name
-        #expect(Branch.isName(name), "\(command.text): \(name)")
+        #expect(Branch.isValidName(name), "\(command.text): \(name)")
       }
     }
-    #expect(opened > 200)
+    #expect(branchCount > 200)
   }
 
   @Test func `long branch names are truncated and stay unique`() throws {
@@ -132,7 +134,9 @@ private let large = Vocabulary(replicaCount: 13, clientCount: 12)
     ("load \"x\" to line 56", .load("x", toLine: 56)),
     (" load  \"x\\\"y\"", .load("x\"y", toLine: nil)),
   ])
-  func `file commands parse correctly and survive printing and reparsing`(text: String, command: FileCommand) throws {
+  func `file commands parse correctly and survive printing and reparsing`(
+    text: String, command: FileCommand
+  ) throws {
     #expect(FileCommand.isFileCommand(text))
     #expect(try FileCommand(parsing: text, in: Vocabulary()) == command)
     #expect(try FileCommand(parsing: command.text, in: Vocabulary()) == command)
@@ -165,14 +169,17 @@ private let large = Vocabulary(replicaCount: 13, clientCount: 12)
       "line 1, column 18: \"0\" is not a line number (expected a line number, such as 56)"
     ),
   ])
-  func `an invalid file command gives an error that says what was expected`(text: String, message: String) {
+  func `an invalid file command gives an error that says what was expected`(
+    text: String, message: String
+  ) {
     let error = #expect(throws: LanguageError.self) {
       try FileCommand(parsing: text, in: Vocabulary())
     }
     #expect(error?.description == message)
   }
 
-  @Test func `"load" with a duration or "off" is the workload command, not a file command`() throws {
+  @Test func `"load" with a duration or "off" is the workload command, not a file command`() throws
+  {
     #expect(!FileCommand.isFileCommand("load 300ms"))
     #expect(!FileCommand.isFileCommand("load off"))
     #expect(
@@ -198,11 +205,11 @@ private let large = Vocabulary(replicaCount: 13, clientCount: 12)
 
         """)
     var player = ScenarioPlayer(scenario)
-    var told = 0
+    var reportedSteps = 0
     var last = 0
     try player.play { _, traceEvents in
       for traceEvent in traceEvents where traceEvent.step != last {
-        told += 1
+        reportedSteps += 1
         last = traceEvent.step
       }
     }
@@ -210,6 +217,6 @@ private let large = Vocabulary(replicaCount: 13, clientCount: 12)
     #expect(player.history.branches.map(\.name) == ["main", "crashed"])
     #expect(player.history.step == 11 && player.history.branch == 1)
     // Thirteen steps of the first branch, then three of the other.
-    #expect(player.history.stepCount == 16 && told == 16)
+    #expect(player.history.stepCount == 16 && reportedSteps == 16)
   }
 }

@@ -26,7 +26,9 @@ import Testing
     ("filter commit", "show ladder"), ("set timeout 1000", "timeout R1 1s"),
     ("crash R0 after prepare", "run until R0 prepared 1"), ("checkpoint", "load 300ms"),
   ])
-  func `an invalid or ambiguous line gets a suggested command`(line: String, suggestion: String) throws {
+  func `an invalid or ambiguous line gets a suggested command`(line: String, suggestion: String)
+    throws
+  {
     let error = try rejection(of: line, in: cluster().world)
     #expect(
       error.suggestions.first == suggestion && error.message.contains("`\(suggestion)`"), "\(error)"
@@ -37,7 +39,9 @@ import Testing
     ("request admin members 0: +R4", "spare="), ("request alice members 0: +R4", "spare="),
     ("add R4", "spare="), ("carol put x 1", "clients=3"), ("kill R6", "n=7"),
   ])
-  func `a command that needs a larger cluster names the setting to change`(line: String, setting: String) throws {
+  func `a command that needs a larger cluster names the setting to change`(
+    line: String, setting: String
+  ) throws {
     #expect(try rejection(of: line, in: cluster().world).message.contains("the setting \(setting)"))
   }
 
@@ -49,7 +53,9 @@ import Testing
     ("request admin members 0: +R4", "the setting spare=; try `world spare=2`"),
     ("crash primary", "\"primary\" is not a replica (expected a replica: R0, R1, R2, R3)"),
   ])
-  func `informal wording is an error in a scenario file, with the line to write instead`(line: String, ending: String) {
+  func `informal wording is an error in a scenario file, with the line to write instead`(
+    line: String, ending: String
+  ) {
     let error = #expect(throws: LanguageError.self) {
       try Scenario(parsing: "step\n\(line)\n", advice: LanguageError.advice)
     }

@@ -6,13 +6,13 @@ import Testing
 private let context = CompletionContext(
   messages: [.init(31, "PREPARE R2>R3 v0 n1 a"), .init(7, "REQUEST alice>R0")],
   requests: [RequestName(ClientID(0), Timestamp(1))], digestCount: 2,
-  branches: ["main", "crash-R2"], pages: [Completion("1-normal-case", "The normal case")])
+  branches: ["main", "crash-R2"], scenarios: [Completion("1-normal-case", "The normal case")])
 
-private func words(_ line: String) -> [String] {
+private func completionTexts(_ line: String) -> [String] {
   completions(for: line, in: context).map(\.text)
 }
 
-private let completionsOfParenthesis = words("expect ").map { "(" + $0 }
+private let completionsOfParenthesis = completionTexts("expect ").map { "(" + $0 }
 
 @Suite struct `Command completion` {
   @Test(
@@ -85,8 +85,10 @@ private let completionsOfParenthesis = words("expect ").map { "(" + $0 }
       ("open ", ["1-normal-case", "again", "\""]), ("open again ", []), ("wor", ["world"]),
       ("xyzzy ", []),
     ] as [(String, [String])])
-  func `completion offers the words that may follow a partial line`(line: String, expected: [String]) {
-    #expect(words(line) == expected)
+  func `completion offers the words that may follow a partial line`(
+    line: String, expected: [String]
+  ) {
+    #expect(completionTexts(line) == expected)
   }
 
   @Test func `every completion has an explanation`() {
@@ -100,12 +102,12 @@ private let completionsOfParenthesis = words("expect ").map { "(" + $0 }
 
   @Test func `following random completions usually gives a command that parses`() throws {
     var random = SplitMix64(5)
-    var read = 0
+    var parsedCount = 0
     for _ in 0..<2_000 {
       var line = ""
       for _ in 0..<8 {
         if (try? Scenario.Statement(parsing: line, in: context.vocabulary)) != nil {
-          read += 1
+          parsedCount += 1
           break
         }
         guard let next = completions(for: line, in: context).randomElement(using: &random) else {
@@ -113,11 +115,11 @@ private let completionsOfParenthesis = words("expect ").map { "(" + $0 }
         }
         var typed = line.split(separator: " ").map(String.init)
         if !line.hasSuffix(" "), !typed.isEmpty { typed.removeLast() }
-        let isOpen = [">", "=", ","].contains { next.text.hasSuffix($0) }
-        line = (typed + [next.text]).joined(separator: " ") + (isOpen ? "" : " ")
+        let continuesWord = [">", "=", ","].contains { next.text.hasSuffix($0) }
+        line = (typed + [next.text]).joined(separator: " ") + (continuesWord ? "" : " ")
       }
     }
-    #expect(read > 1_000)
+    #expect(parsedCount > 1_000)
   }
 
   @Test func `completing nonsense never traps and offers only non-empty, one-line words`() {

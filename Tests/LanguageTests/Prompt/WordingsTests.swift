@@ -139,7 +139,9 @@ import Testing
   ]
 
   @Test(arguments: wordings)
-  func `each alternative wording is translated to its canonical command`(expected: String, lines: [String]) throws {
+  func `each alternative wording is translated to its canonical command`(
+    expected: String, lines: [String]
+  ) throws {
     let world = try cluster().world
     for line in lines { #expect(try canonical(line, in: world) == expected, "\(line)") }
   }
@@ -155,12 +157,12 @@ import Testing
   }
 
   @Test func `wordings such as "crash primary" are resolved from the cluster's state`() throws {
-    let changed = try cluster(after: ["crash R0", "run until view 1", "silence R2"]).world
+    let afterViewChange = try cluster(after: ["crash R0", "run until view 1", "silence R2"]).world
     for (line, expected) in [
       ("crash primary", "crash R1"), ("heal R0", "restart R0"), ("fix R2", "honest R2"),
       ("heal R3", "heal R3<>*"), ("restart all", "restart R0"), ("make all honest", "honest R2"),
     ] {
-      #expect(try canonical(line, in: changed) == expected)
+      #expect(try canonical(line, in: afterViewChange) == expected)
     }
     #expect(
       try canonical("recover primary", in: cluster(after: ["crash R0"]).world) == "restart R0")
@@ -179,14 +181,15 @@ import Testing
     #expect(try canonical("crash leader", in: after) == "crash R1")
   }
 
-  @Test func `in a submission, a wording must translate to exactly one scenario statement`() throws {
+  @Test func `in a submission, a wording must translate to exactly one scenario statement`() throws
+  {
     let world = try cluster().world
     #expect(
       try Scenario.Statement(typed: "kill primary", in: world) == .command(.crash(ReplicaID(0))))
-    let several = #expect(throws: LanguageError.self) {
+    let error = #expect(throws: LanguageError.self) {
       try Scenario.Statement(typed: "crash 1 2", in: world)
     }
-    #expect(several?.message.hasSuffix("on its own line: `crash R1`, `crash R2`") == true)
+    #expect(error?.message.hasSuffix("on its own line: `crash R1`, `crash R2`") == true)
     for line in ["q", "theme light", "save lecture", "set n=7"] {
       #expect(throws: LanguageError.self, "\(line)") {
         try Scenario.Statement(typed: line, in: world)

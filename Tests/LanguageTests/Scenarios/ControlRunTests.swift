@@ -7,7 +7,7 @@ import Testing
 @Suite struct `Scenarios with disabled rules and their control runs` {
   /// A scenario in which the client never rebroadcasts its request, so a silent primary goes
   /// undetected.
-  private let page = """
+  private let source = """
     title "A silent primary"
     world T=2s without=rebroadcast n=4
     rule exactly-once off
@@ -20,26 +20,28 @@ import Testing
     """
 
   @Test func `a control run plays the same scenario with all rules enabled`() throws {
-    let scenario = try Scenario(parsing: page)
+    let scenario = try Scenario(parsing: source)
     #expect(try Scenario(parsing: scenario.text).statements == scenario.statements)
     #expect(scenario.configuration.settings.rulesOff == [.rebroadcast])
     var player = ScenarioPlayer(scenario)
     try player.play()
     #expect(player.passed && player.outcomes.count == 1)
     #expect(player.skipped.isEmpty)
-    var control = ScenarioPlayer(scenario, withRules: true)
+    var control = ScenarioPlayer(scenario, isControlRun: true)
     try control.play()
     #expect(control.passed && control.outcomes.count == 1)
     #expect(control.history.world.rulesOff.isEmpty)
   }
 
-  @Test func `n=3 requires the cluster-size rule to be disabled, before or after it in the line`() throws {
+  @Test func `n=3 requires the cluster-size rule to be disabled, before or after it in the line`()
+    throws
+  {
     for text in ["n=3 without=cluster-size,quorum", "without=quorum,cluster-size n=3"] {
       let configuration = try Configuration(parsing: text, base: Configuration())
       #expect(configuration.settings.cluster == .three)
       let scenario = Scenario(configuration: configuration, statements: [.command(.step)])
       #expect(try Scenario(parsing: scenario.text).configuration == configuration)
-      #expect(ScenarioPlayer(scenario, withRules: true).history.world.cluster == .four)
+      #expect(ScenarioPlayer(scenario, isControlRun: true).history.world.cluster == .four)
     }
     #expect(throws: LanguageError.self) {
       try Configuration(parsing: "n=3", base: Configuration())
@@ -59,9 +61,9 @@ import Testing
       try Command(parsing: "rule jion off", in: Vocabulary())
     }
     #expect(unknown?.description.contains("did you mean \"join\"") == true)
-    let firm = #expect(throws: LanguageError.self) {
+    let mandatory = #expect(throws: LanguageError.self) {
       try Command(parsing: "rule known-sender off", in: Vocabulary())
     }
-    #expect(firm?.description.contains("cannot be disabled") == true)
+    #expect(mandatory?.description.contains("cannot be disabled") == true)
   }
 }

@@ -5,14 +5,16 @@ import Simulation
 import Testing
 
 @Suite struct `Parsing lesson statements` {
-  private static let large = Vocabulary(replicaCount: 13, clientCount: 12)
+  private static let largeVocabulary = Vocabulary(replicaCount: 13, clientCount: 12)
 
   @Test(arguments: 0..<SyntaxGenerator.lessonForms)
   func `every lesson statement is unchanged by printing and reparsing`(form: Int) throws {
     var generator = SyntaxGenerator(seed: UInt64(form) + 400)
     for _ in 0..<200 {
       let line = Scenario.Statement.lesson(generator.lessonLine(form: form))
-      #expect(try Scenario.Statement(parsing: line.text, in: Self.large) == line, "\(line.text)")
+      #expect(
+        try Scenario.Statement(parsing: line.text, in: Self.largeVocabulary) == line, "\(line.text)"
+      )
     }
   }
 
@@ -27,7 +29,7 @@ import Testing
       """
     let scenario = try Scenario(parsing: head + "\nworld n=4\nstop\n")
     #expect(scenario.text.hasPrefix(head))
-    #expect(try Scenario(parsing: scenario.text).about == scenario.about)
+    #expect(try Scenario(parsing: scenario.text).metadata == scenario.metadata)
   }
 
   @Test(arguments: [
@@ -38,8 +40,10 @@ import Testing
     ("when R0 crashed \"x\"", "say"), ("point alice", "timer retry"),
     ("minutes 3\nminutes 4", "more than one `minutes` line"),
   ])
-  func `an invalid lesson statement gives an error that says what was expected`(text: String, part: String) {
-    #expect { try Scenario(parsing: text) } throws: { "\($0)".contains(part) }
+  func `an invalid lesson statement gives an error that says what was expected`(
+    text: String, expectedText: String
+  ) {
+    #expect { try Scenario(parsing: text) } throws: { "\($0)".contains(expectedText) }
   }
 
   @Test(arguments: [
@@ -49,7 +53,9 @@ import Testing
     (.proposals, "empty", "empty"),
     (.rule, "committed", "committed"), (.word, "view change", "view change"),
   ])
-  func `a typed answer is normalised in case, order and separators`(kind: AnswerValue.Kind, typed: String, text: String)
+  func `a typed answer is normalised in case, order and separators`(
+    kind: AnswerValue.Kind, typed: String, text: String
+  )
     throws
   {
     #expect(try AnswerValue(parsing: typed, as: kind, in: Vocabulary()).text == text)
@@ -100,7 +106,9 @@ import Testing
       ),
       ("task \"x\"\ngoal R0 crashed\nsolution restart R0", "the solution fails at"),
     ] as [(String, String?)])
-  func `playing a lesson reports wrong answers, pointers and solutions`(text: String, problem: String?) throws {
+  func `playing a lesson reports wrong answers, pointers and solutions`(
+    text: String, problem: String?
+  ) throws {
     let failures = try failures(text)
     if let problem {
       #expect(failures.count == 1 && failures[0].contains(problem), "\(text): \(failures)")
@@ -125,8 +133,8 @@ import Testing
   func `a misplaced lesson statement is detected without playing the lesson`(
     text: String, problem: String
   ) throws {
-    let found = try Scenario(parsing: text).lessonErrors
-    #expect(found.contains { $0.message.contains(problem) }, "\(text): \(found)")
+    let errors = try Scenario(parsing: text).lessonErrors
+    #expect(errors.contains { $0.message.contains(problem) }, "\(text): \(errors)")
   }
 }
 

@@ -5,14 +5,16 @@ import Simulation
 import Testing
 
 @Suite struct `The settings for MACs and the optimisations` {
-  private static let all =
+  private static let allOptimisations =
     "auth=macs requests=signed key-refresh=3s tentative=on reads=fast replies=quorum digest-replies=on"
 
   private func cluster(_ lines: String...) throws -> Configuration {
     try lines.reduce(Configuration()) { try Configuration(parsing: $1, base: $0) }
   }
 
-  @Test(arguments: [all, "auth=macs", "auth=macs key-refresh=off", "reads=fast", "replies=quorum"])
+  @Test(arguments: [
+    allOptimisations, "auth=macs", "auth=macs key-refresh=off", "reads=fast", "replies=quorum",
+  ])
   func `optimisation settings are printed as they were written`(line: String) throws {
     let configuration = try cluster(line)
     #expect(configuration.text == Configuration().text + " " + line)
@@ -21,15 +23,17 @@ import Testing
       try cluster(line.split(separator: " ").reversed().joined(separator: " ")) == configuration)
   }
 
-  @Test func `setting the optimisations to their defaults gives the default configuration`() throws {
+  @Test func `setting the optimisations to their defaults gives the default configuration`() throws
+  {
     let defaults = "auth=signatures tentative=off reads=ordered replies=weak digest-replies=off"
-    #expect(try cluster(Self.all, defaults) == Configuration())
+    #expect(try cluster(Self.allOptimisations, defaults) == Configuration())
     #expect(try cluster("auth=macs requests=macs key-refresh=10s") == cluster("auth=macs"))
   }
 
   @Test func `switching to VR or Multi-Paxos drops the optimisation settings`() throws {
-    #expect(try cluster(Self.all, "protocol=vr") == cluster("protocol=vr"))
-    #expect(try cluster(Self.all).playing(.paxos) == Configuration().playing(.paxos))
+    #expect(try cluster(Self.allOptimisations, "protocol=vr") == cluster("protocol=vr"))
+    #expect(
+      try cluster(Self.allOptimisations).adapted(to: .paxos) == Configuration().adapted(to: .paxos))
   }
 
   @Test(arguments: [
@@ -43,7 +47,9 @@ import Testing
     ("compat=07f9d94 tentative=on", 22, "compat=off"),
     ("auth=mac", 12, "did you mean \"macs\""),
   ])
-  func `an invalid combination of optimisation settings is rejected with the reason`(line: String, column: Int, reason: String) throws {
+  func `an invalid combination of optimisation settings is rejected with the reason`(
+    line: String, column: Int, reason: String
+  ) throws {
     let error = try #require(throws: LanguageError.self) { try Scenario(parsing: "world \(line)") }
     #expect(error.column == column && error.message.contains(reason), "\(error)")
   }
@@ -51,7 +57,7 @@ import Testing
   @Test func `a session that uses all optimisations can be saved and loaded`() throws {
     let scenario = try Scenario(
       parsing: """
-        world \(Self.all) scheme=ideal
+        world \(Self.allOptimisations) scheme=ideal
         delay VIEW-CHANGE-ACK *>R1 10ms
         cut DECIDED R1>R2
         request alice put x 1

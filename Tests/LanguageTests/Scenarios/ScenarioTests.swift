@@ -4,7 +4,7 @@ import PromptLanguage
 import Simulation
 import Testing
 
-private let page = """
+private let sampleScenario = """
   # a demo
   title "The primary \\"crashes\\""
   world n=7 seed=3 k=2 latency=10ms..20ms T=1.5s scheme=ideal
@@ -22,7 +22,7 @@ private let page = """
 
 @Suite struct `Parsing a scenario` {
   @Test func `a scenario's title, settings and statements are parsed`() throws {
-    let scenario = try Scenario(parsing: page)
+    let scenario = try Scenario(parsing: sampleScenario)
     #expect(scenario.title == "The primary \"crashes\"")
     #expect(scenario.configuration.settings.cluster.replicaCount == 7)
     #expect(scenario.configuration.settings.checkpointInterval == 2)
@@ -34,14 +34,14 @@ private let page = """
   }
 
   @Test func `a scenario is unchanged by printing and reparsing`() throws {
-    let scenario = try Scenario(parsing: page)
-    let again = try Scenario(parsing: scenario.text)
-    #expect(again.statements == scenario.statements)
-    #expect(again.title == scenario.title)
-    #expect(again.configuration == scenario.configuration)
-    #expect(again.text == scenario.text)
+    let scenario = try Scenario(parsing: sampleScenario)
+    let reparsed = try Scenario(parsing: scenario.text)
+    #expect(reparsed.statements == scenario.statements)
+    #expect(reparsed.title == scenario.title)
+    #expect(reparsed.configuration == scenario.configuration)
+    #expect(reparsed.text == scenario.text)
     #expect(
-      again
+      reparsed
         == Scenario(
           title: scenario.title, configuration: scenario.configuration,
           statements: scenario.statements))
@@ -96,7 +96,8 @@ private let page = """
       "line 2, column 7: there is no replica R7; the replicas are R0, R1, R2, R3, R4, R5, R6 (the setting n=8 adds it)"
     ),
   ])
-  func `an invalid scenario gives an error with its line and column`(text: String, message: String) {
+  func `an invalid scenario gives an error with its line and column`(text: String, message: String)
+  {
     let error = #expect(throws: LanguageError.self) {
       try Scenario(parsing: text, advice: LanguageError.advice)
     }

@@ -17,9 +17,9 @@ import Testing
   /// Returns a session file with valid checksums that claims engine revision 0 and the given
   /// settings.
   private func file(_ history: History, settings: String) throws -> String {
-    let page = try Scenario(parsing: "world \(settings)\nstop\n")
+    let scenario = try Scenario(parsing: "world \(settings)\nstop\n")
     var checksum = TextChecksum()
-    return SessionWriter.file(page, history, program: "0.1")
+    return SessionWriter.file(scenario, history, program: "0.1")
       .replacing("engine \(engineRevision)", with: "engine 0").split(separator: "\n").map { line in
         if line.hasPrefix("checksum") { return "checksum \(checksum.finish())\n" }
         checksum.add(String(line))
@@ -27,7 +27,8 @@ import Testing
       }.joined()
   }
 
-  @Test func `a diverging replay reports the first differing step and the skipped commands`() throws {
+  @Test func `a diverging replay reports the first differing step and the skipped commands`() throws
+  {
     let history = try play(
       "request alice get x\nrun 1s\ncut R1<>R2\nheal\ndrop STATUS R1>R2\nnote \"lost\"\nstep\n")
     let loaded = try SessionReader.read(file(history, settings: "without=reconnect"))
@@ -77,9 +78,9 @@ import Testing
     }
     var differing = 0
     for seed in Seeds.part(part, of: 4, outOf: 60) {
-      var sitting = try RandomUser(seed: seed)
-      for _ in 0..<80 { sitting.act() }
-      let saved = sitting.history
+      var user = try RandomUser(seed: seed)
+      for _ in 0..<80 { user.act() }
+      let saved = user.history
       let text = try file(saved, settings: "clients=12 scheme=ideal latency=1ms..90ms T=700ms")
       let loaded = try SessionReader.read(text)
       let branches = loaded.history.branches
@@ -89,10 +90,11 @@ import Testing
         branches.map { $0.notes.map(\.text) } == saved.branches.map { $0.notes.map(\.text) },
         "PBFT_SEED=\(seed)")
       #expect(commands(loaded.history) == commands(saved), "PBFT_SEED=\(seed)")
-      let again = try SessionReader.read(
+      let reloaded = try SessionReader.read(
         SessionWriter.file(loaded.scenario, loaded.history, program: "0.1"))
       #expect(
-        again.report.lines == [] && again.history.world == loaded.history.world, "PBFT_SEED=\(seed)"
+        reloaded.report.lines == [] && reloaded.history.world == loaded.history.world,
+        "PBFT_SEED=\(seed)"
       )
       var player = ScenarioPlayer(try Scenario(parsing: text))
       try player.play()
@@ -101,7 +103,7 @@ import Testing
         "PBFT_SEED=\(seed)")
       if !loaded.report.matches { differing += 1 }
     }
-    #expect(differing > 5 || Seeds.chosen != nil)
+    #expect(differing > 5 || Seeds.fromEnvironment != nil)
   }
 
   @Test func `an edited session file is distinguished from a changed engine`() throws {
@@ -121,7 +123,11 @@ import Testing
     #expect(
       problem?.description.contains("at step 1; the file was edited or damaged in lines 4 to 8")
         == true)
-    let both = try report(file(history, settings: "seed=2").replacing("calm", with: "palm"))
-    #expect(both.contains { $0.contains("engine has changed") && $0.contains("edited or damaged") })
+    let editedAndChanged = try report(
+      file(history, settings: "seed=2").replacing("calm", with: "palm"))
+    #expect(
+      editedAndChanged.contains {
+        $0.contains("engine has changed") && $0.contains("edited or damaged")
+      })
   }
 }

@@ -8,47 +8,51 @@ import Testing
 @Suite struct `Running operations in slices` {
   @Test(arguments: 0..<4)
   func `sliced and unsliced operations give the same history and output`(part: Int) throws {
-    var pieces = 0
+    var sliceCount = 0
     for seed in Seeds.part(part, of: 4, outOf: 16) {
-      var (whole, sliced) = (try RandomUser(seed: seed + 3_000), try RandomUser(seed: seed + 3_000))
-      sliced.pieces = RandomSlicer(seed: seed)
+      var (unsliced, sliced) = (
+        try RandomUser(seed: seed + 3_000), try RandomUser(seed: seed + 3_000)
+      )
+      sliced.slicer = RandomSlicer(seed: seed)
       for _ in 0..<80 {
-        whole.act()
+        unsliced.act()
         sliced.act()
-        if whole.transcript != sliced.transcript {
-          fail("told \(sliced.transcript.suffix(2)), not \(whole.transcript.suffix(2))", seed)
+        if unsliced.transcript != sliced.transcript {
+          fail("told \(sliced.transcript.suffix(2)), not \(unsliced.transcript.suffix(2))", seed)
           break
         }
       }
-      if let difference = whole.difference(from: sliced.history, sliced.reached) {
+      if let difference = unsliced.difference(from: sliced.history, sliced.reachedStops) {
         fail(difference, seed)
       }
-      #expect(whole.history.stoppedAt == sliced.history.stoppedAt, "PBFT_SEED=\(seed)")
-      pieces += sliced.pieces?.count ?? 0
+      #expect(unsliced.history.stoppedAt == sliced.history.stoppedAt, "PBFT_SEED=\(seed)")
+      sliceCount += sliced.slicer?.count ?? 0
     }
-    #expect(pieces > 50 || Seeds.chosen != nil)
+    #expect(sliceCount > 50 || Seeds.fromEnvironment != nil)
   }
 
   @Test(arguments: 0..<4)
-  func `a history can be saved and loaded after operations are interrupted anywhere`(part: Int) throws {
+  func `a history can be saved and loaded after operations are interrupted anywhere`(part: Int)
+    throws
+  {
     var stops = 0
     for seed in Seeds.part(part, of: 4, outOf: 16) {
-      var sitting = try RandomUser(seed: seed + 4_000)
-      sitting.pieces = RandomSlicer(seed: seed, stopsOneIn: 3)
-      for _ in 0..<80 { sitting.act() }
+      var user = try RandomUser(seed: seed + 4_000)
+      user.slicer = RandomSlicer(seed: seed, stopsOneIn: 3)
+      for _ in 0..<80 { user.act() }
       let text = SessionWriter.file(
-        sitting.page, sitting.history, reached: sitting.reached, program: "0.1")
+        user.scenario, user.history, reached: user.reachedStops, program: "0.1")
       do {
         let loaded = try SessionReader.read(text)
-        if let difference = sitting.difference(from: loaded.history, loaded.reached) {
+        if let difference = user.difference(from: loaded.history, loaded.reachedStops) {
           fail("\(difference)\n\(text)", seed)
         }
       } catch {
         fail("\(error)\n\(text)", seed)
       }
-      stops += sitting.pieces?.stops ?? 0
+      stops += user.slicer?.stops ?? 0
     }
-    #expect(stops > 3 || Seeds.chosen != nil)
+    #expect(stops > 3 || Seeds.fromEnvironment != nil)
   }
 
   @Test func `an interrupted run ends in the same state as a shorter run`() throws {
@@ -81,19 +85,21 @@ import Testing
   }
 
   @Test(arguments: 0..<4)
-  func `reading a session in slices gives the same result or error as reading it at once`(part: Int) throws {
+  func `reading a session in slices gives the same result or error as reading it at once`(part: Int)
+    throws
+  {
     for seed in Seeds.part(part, of: 4, outOf: 16) {
-      var sitting = try RandomUser(seed: seed + 5_000)
-      for _ in 0..<60 { sitting.act() }
+      var user = try RandomUser(seed: seed + 5_000)
+      for _ in 0..<60 { user.act() }
       var text = SessionWriter.file(
-        sitting.page, sitting.history, reached: sitting.reached, program: "0.1")
+        user.scenario, user.history, reached: user.reachedStops, program: "0.1")
       var generator = SyntaxGenerator(seed: seed)
-      if generator.coin() {
+      if generator.coinFlip() {
         var lines = text.split(separator: "\n", omittingEmptySubsequences: false)
         lines.remove(at: 10 + generator.below(lines.count - 11))
         text = lines.joined(separator: "\n")
       }
-      let whole = Result { try SessionReader.read(text, limit: 3_000) }
+      let unsliced = Result { try SessionReader.read(text, limit: 3_000) }
       let sliced = Result {
         var reader = SessionReader(text, limit: 3_000)
         while !(try reader.proceed(for: 1 + generator.below(200))) {
@@ -101,14 +107,15 @@ import Testing
         }
         return reader.loaded
       }
-      switch (whole, sliced) {
-      case (.success(let one), .success(let other)):
-        #expect(one.scenario == other.scenario && one.reached == other.reached)
-        #expect(one.history.world == other.history.world, "PBFT_SEED=\(seed)")
-      case (.failure(let one as SessionProblem), .failure(let other as SessionProblem)):
-        #expect(one.description == other.description, "PBFT_SEED=\(seed)")
-        #expect(one.loaded?.history.world == other.loaded?.history.world, "PBFT_SEED=\(seed)")
-      default: fail("\(whole) at once, \(sliced) piece by piece", seed)
+      switch (unsliced, sliced) {
+      case (.success(let expected), .success(let actual)):
+        #expect(
+          expected.scenario == actual.scenario && expected.reachedStops == actual.reachedStops)
+        #expect(expected.history.world == actual.history.world, "PBFT_SEED=\(seed)")
+      case (.failure(let expected as SessionProblem), .failure(let actual as SessionProblem)):
+        #expect(expected.description == actual.description, "PBFT_SEED=\(seed)")
+        #expect(expected.loaded?.history.world == actual.loaded?.history.world, "PBFT_SEED=\(seed)")
+      default: fail("\(unsliced) at once, \(sliced) piece by piece", seed)
       }
     }
   }
@@ -117,25 +124,25 @@ import Testing
 /// Runs an operation in slices of random length, and decides at random when to interrupt it.
 struct RandomSlicer {
   private var generator: SyntaxGenerator
-  private let chance: Int?
+  private let stopOdds: Int?
   private(set) var count = 0
   private(set) var stops = 0
 
-  init(seed: UInt64, stopsOneIn chance: Int? = nil) {
+  init(seed: UInt64, stopsOneIn stopOdds: Int? = nil) {
     generator = SyntaxGenerator(seed: seed)
-    self.chance = chance
+    self.stopOdds = stopOdds
   }
 
   mutating func perform(
     _ resumableOperation: ResumableOperation, in history: inout History,
-    _ tell: ([TraceEvent]) -> Void
+    _ report: ([TraceEvent]) -> Void
   ) throws(CommandError) {
     var resumableOperation = resumableOperation
     while true {
       var steps = 1 + generator.below(12)
-      if try resumableOperation.proceed(in: &history, for: &steps, tell) { return }
+      if try resumableOperation.proceed(in: &history, for: &steps, report) { return }
       count += 1
-      if let chance, generator.below(chance) == 0 {
+      if let stopOdds, generator.below(stopOdds) == 0 {
         stops += 1
         return
       }

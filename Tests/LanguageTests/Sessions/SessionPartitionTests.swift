@@ -5,10 +5,11 @@ import Simulation
 import Testing
 
 @Suite struct `Partitions in sessions` {
-  private let page = "world seed=3 clients=3 scheme=ideal\n"
+  private let header = "world seed=3 clients=3 scheme=ideal\n"
 
-  @Test func `in a version 1 session, a partition puts unnamed clients in the first group`() throws {
-    let old = page + "session 1 \"0.1\"\npartition R2 R3 | R0 R1 bob\n"
+  @Test func `in a version 1 session, a partition puts unnamed clients in the first group`() throws
+  {
+    let old = header + "session 1 \"0.1\"\npartition R2 R3 | R0 R1 bob\n"
     let loaded = try SessionReader.read(old)
     var world = World(loaded.history.world.configuration)
     _ = try world.perform(
@@ -25,7 +26,7 @@ import Testing
     "partition alice | R0", "partition bob | alice | carol",
   ])
   func `a partition is unchanged by repeated saving and loading`(line: String) throws {
-    let scenario = try Scenario(parsing: page + line)
+    let scenario = try Scenario(parsing: header + line)
     var history = History(scenario.configuration)
     try history.perform(try #require(scenario.commands.first))
     var file = SessionWriter.file(scenario, history, program: "0.1")
@@ -34,10 +35,10 @@ import Testing
       #expect(loaded.history.world == history.world)
       #expect(loaded.scenario.session?.lines.count == 4)
       // Repeating the same command at the same step must not create a branch.
-      var again = loaded.history
-      again.seek(0)
-      try again.perform(try #require(scenario.commands.first))
-      #expect(again.branches.count == 1)
+      var replayed = loaded.history
+      replayed.seek(0)
+      try replayed.perform(try #require(scenario.commands.first))
+      #expect(replayed.branches.count == 1)
       file = loaded.scenario.text
     }
   }

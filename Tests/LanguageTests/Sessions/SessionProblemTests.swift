@@ -10,15 +10,16 @@ import Testing
 @Suite struct `Damaged sessions` {
   /// Returns the lines of a short, valid session file.
   private static func lines() throws -> [String] {
-    let page = try Scenario(parsing: "world seed=1 latency=60ms scheme=ideal\nstop\nstop\n")
-    var history = History(page.configuration)
+    let scenario = try Scenario(parsing: "world seed=1 latency=60ms scheme=ideal\nstop\nstop\n")
+    var history = History(scenario.configuration)
     try history.perform(.request(ClientID(0), .append(key: "x", value: "1")))
     try history.perform(.forward(12))
     try history.perform(.goTo(step: 5, branch: nil))
     try history.perform(.crash(ReplicaID(2)))
     try history.perform(.forward(3))
     try history.perform(.note("calm"))
-    return SessionWriter.file(page, history, program: "0.1").split(separator: "\n").map(String.init)
+    return SessionWriter.file(scenario, history, program: "0.1").split(separator: "\n").map(
+      String.init)
   }
 
   private static func text(_ lines: [String]) -> String { lines.map { $0 + "\n" }.joined() }
@@ -104,14 +105,16 @@ import Testing
     ),
     (1, "world n=17", "line 1, column 9: n = 17 is not a valid cluster size (expected 4 to 16)"),
   ])
-  func `a session error gives its location and says how much can be loaded`(line: Int, text: String, message: String) throws {
+  func `a session error gives its location and says how much can be loaded`(
+    line: Int, text: String, message: String
+  ) throws {
     let problem = try problem(line, text)
     #expect(problem?.description == message)
   }
 
   @Test func `a session with a wrong hash loads up to the last check that matched`() throws {
     let problem = try problem(13, "check 9 ~0000000000000000 a")
-    #expect(problem?.upTo == 9 && problem?.loaded?.history.step == 13)
+    #expect(problem?.firstUnloadableLine == 9 && problem?.loaded?.history.step == 13)
     #expect(problem?.loaded?.history.branches.count == 1)
   }
 
@@ -137,47 +140,49 @@ import Testing
 
   @Test func `a session truncated at any byte loads its complete lines`() throws {
     let lines = try Self.lines()
-    let whole = Self.text(lines)
-    let session = whole.utf8.count - Self.text(Array(lines[4...])).utf8.count
-    var isCut = 0
-    for count in session..<whole.utf8.count {
-      let text = String(decoding: whole.utf8.prefix(count), as: UTF8.self)
+    let fullText = Self.text(lines)
+    let headerLength = fullText.utf8.count - Self.text(Array(lines[4...])).utf8.count
+    var ignoredLineCount = 0
+    for count in headerLength..<fullText.utf8.count {
+      let text = String(decoding: fullText.utf8.prefix(count), as: UTF8.self)
       if text.hasSuffix("\n") {
         #expect(throws: Never.self) { try SessionReader.read(text) }
         continue
       }
       let loaded = try SessionReader.read(text)
-      let number = text.split(separator: "\n").count
+      let lineCount = text.split(separator: "\n").count
       guard let ignored = loaded.scenario.session?.ignoredLine else {
         // If no line was ignored, the last line must be complete.
-        #expect(whole.hasPrefix(text + "\n"), "\(text)")
-        #expect(loaded.linesPlayed == number - 4)
+        #expect(fullText.hasPrefix(text + "\n"), "\(text)")
+        #expect(loaded.linesPlayed == lineCount - 4)
         continue
       }
-      #expect(ignored.number == number && loaded.linesPlayed == number - 5)
+      #expect(ignored.number == lineCount && loaded.linesPlayed == lineCount - 5)
       #expect(loaded.report.lines == [ignored.warning])
-      isCut += 1
+      ignoredLineCount += 1
     }
-    #expect(isCut > 100)
+    #expect(ignoredLineCount > 100)
   }
 
   @Test(arguments: 0..<4)
-  func `a randomly edited session loads, or gives a one-line error and a loadable part`(part: Int) throws {
+  func `a randomly edited session loads, or gives a one-line error and a loadable part`(part: Int)
+    throws
+  {
     for seed in Seeds.part(part, of: 4, outOf: 16) {
-      var sitting = try RandomUser(seed: seed + 2_000)
-      for _ in 0..<40 { sitting.act() }
+      var user = try RandomUser(seed: seed + 2_000)
+      for _ in 0..<40 { user.act() }
       let text = SessionWriter.file(
-        sitting.page, sitting.history, reached: sitting.reached, program: "0.1")
-      let whole = text.split(separator: "\n").map(String.init)
+        user.scenario, user.history, reached: user.reachedStops, program: "0.1")
+      let originalLines = text.split(separator: "\n").map(String.init)
       var generator = SyntaxGenerator(seed: seed)
       for _ in 0..<4 {
-        var lines = whole
-        let place = 10 + generator.below(lines.count - 10)
+        var lines = originalLines
+        let index = 10 + generator.below(lines.count - 10)
         switch generator.below(4) {
-        case 0: lines.remove(at: place)
-        case 1: lines.insert(generator.pick(whole), at: place)
-        case 2: lines[place] = String(lines[place].dropLast(2))
-        default: lines.swapAt(place, 10 + generator.below(lines.count - 10))
+        case 0: lines.remove(at: index)
+        case 1: lines.insert(generator.pick(originalLines), at: index)
+        case 2: lines[index] = String(lines[index].dropLast(2))
+        default: lines.swapAt(index, 10 + generator.below(lines.count - 10))
         }
         do {
           let loaded = try SessionReader.read(Self.text(lines), limit: 3_000)
@@ -190,8 +195,9 @@ import Testing
             continue
           }
           // The part that the error offers must load.
-          let again = try SessionReader.read(Self.text(lines), limit: 3_000, upTo: error.upTo)
-          #expect(again.history.world == loaded.history.world, "PBFT_SEED=\(seed)")
+          let reloaded = try SessionReader.read(
+            Self.text(lines), limit: 3_000, upTo: error.firstUnloadableLine)
+          #expect(reloaded.history.world == loaded.history.world, "PBFT_SEED=\(seed)")
         }
       }
     }

@@ -11,33 +11,33 @@ import Testing
     var branches = 0
     let seeds = Seeds.part(part, of: 4, outOf: 16)
     for seed in seeds {
-      var sitting = try RandomUser(seed: seed)
-      for _ in 0..<80 { sitting.act() }
+      var user = try RandomUser(seed: seed)
+      for _ in 0..<80 { user.act() }
       let text = SessionWriter.file(
-        sitting.page, sitting.history, reached: sitting.reached, program: "0.1")
+        user.scenario, user.history, reached: user.reachedStops, program: "0.1")
       do {
         let loaded = try SessionReader.read(text)
         #expect(loaded.report.lines == [])
-        if let difference = sitting.difference(from: loaded.history, loaded.reached) {
+        if let difference = user.difference(from: loaded.history, loaded.reachedStops) {
           fail("\(difference)\n\(text)", seed)
         }
         let scenario = try Scenario(parsing: text)
         #expect(scenario == loaded.scenario && scenario.text == text)
         #expect(scenario.session?.lines.count == loaded.linesPlayed)
-        var again = SessionWriter(
-          continuing: try #require(scenario.session), loaded.history, reached: loaded.reached,
+        var continuedWriter = SessionWriter(
+          continuing: try #require(scenario.session), loaded.history, reached: loaded.reachedStops,
           program: "0.1")
-        #expect(again.lines(loaded.history, reached: loaded.reached) == [])
+        #expect(continuedWriter.lines(loaded.history, reached: loaded.reachedStops) == [])
         #expect(
           SessionWriter.file(
-            loaded.scenario, loaded.history, reached: loaded.reached, program: "0.1") == text)
+            loaded.scenario, loaded.history, reached: loaded.reachedStops, program: "0.1") == text)
         var player = ScenarioPlayer(scenario)
         try player.play()
-        #expect(player.passed && player.history.world == sitting.history.world)
+        #expect(player.passed && player.history.world == user.history.world)
       } catch {
         fail("\(error)\n\(text)", seed)
       }
-      branches += sitting.history.branches.count
+      branches += user.history.branches.count
     }
     #expect(branches > seeds.count || seeds.count < 2)
   }
@@ -45,24 +45,24 @@ import Testing
   @Test(arguments: 0..<4)
   func `a session written incrementally loads as the same history`(part: Int) throws {
     for seed in Seeds.part(part, of: 4, outOf: 16) {
-      var sitting = try RandomUser(seed: seed + 1_000)
+      var user = try RandomUser(seed: seed + 1_000)
       var writer = SessionWriter()
-      var text = writer.beginning(sitting.page, program: "0.1")
+      var text = writer.beginning(user.scenario, program: "0.1")
       var lengths: Set<Int> = []
       for round in 0..<100 {
-        sitting.act()
+        user.act()
         // Usually write after every action, as the journal does, but sometimes after several.
         if round % 7 == 3 { continue }
-        let lines = writer.lines(sitting.history, reached: sitting.reached)
+        let lines = writer.lines(user.history, reached: user.reachedStops)
         lengths.insert(lines.count)
         text += lines.map { $0 + "\n" }.joined()
       }
-      text += writer.lines(sitting.history, reached: sitting.reached).map { $0 + "\n" }.joined()
+      text += writer.lines(user.history, reached: user.reachedStops).map { $0 + "\n" }.joined()
       #expect(lengths.count > 3, "PBFT_SEED=\(seed)")
       do {
         let loaded = try SessionReader.read(text)
         #expect(loaded.report.lines == [])
-        if let difference = sitting.difference(from: loaded.history, loaded.reached) {
+        if let difference = user.difference(from: loaded.history, loaded.reachedStops) {
           fail("\(difference)\n\(text)", seed)
         }
       } catch {
@@ -75,47 +75,47 @@ import Testing
     var history = History(Configuration(seed: 1, scheme: .ideal))
     var writer = SessionWriter()
     #expect(writer.lines(history) == [])
-    func hash() -> String { "check \(history.step)" }
+    func checkLine() -> String { "check \(history.step)" }
     /// The new lines, without hashes and the final checksum.
-    func written(_ stops: [ReachedStop] = []) -> [String] {
+    func newLines(_ stops: [ReachedStop] = []) -> [String] {
       writer.lines(history, reached: stops).dropLast().map { String($0.split(separator: " ~")[0]) }
     }
 
     try history.perform(.request(ClientID(0), .append(key: "x", value: "a")))
-    #expect(written() == ["request alice append x a", hash()])
+    #expect(newLines() == ["request alice append x a", checkLine()])
     try history.perform(.forward(12))
-    #expect(written() == ["step 12", hash()])
-    #expect(written() == [])
+    #expect(newLines() == ["step 12", checkLine()])
+    #expect(newLines() == [])
     let time = history.world.now
     let before = history.step
     try history.perform(.run(Duration(microseconds: 90_001)))
     let events = history.step - before - 1
-    let waited = Duration(microseconds: 90_001 - (lastEvent(history) - time.microseconds))
-    #expect(written() == ["step \(events)", "run \(waited.text)", hash()])
+    let waited = Duration(microseconds: 90_001 - (previousStepTime(history) - time.microseconds))
+    #expect(newLines() == ["step \(events)", "run \(waited.text)", checkLine()])
     try history.perform(.back(9))
     try history.perform(.note("here"))
-    #expect(written() == ["goto \(history.step)", "note \"here\""])
+    #expect(newLines() == ["goto \(history.step)", "note \"here\""])
     try history.perform(.crash(ReplicaID(2)))
-    #expect(written() == ["crash R2", "name crash-R2", hash()])
+    #expect(newLines() == ["crash R2", "name crash-R2", checkLine()])
     try history.perform(.name("without-R2"))
     try history.perform(.breakAt(.idle))
-    #expect(written() == ["name without-R2", "break idle"])
+    #expect(newLines() == ["name without-R2", "break idle"])
     let fork = history.step - 1
     try history.perform(.goTo(step: fork, branch: "main"))
     try history.perform(.note(""))
     try history.perform(.breakOff(nil))
     try history.perform(.forget("without-R2"))
     #expect(
-      written()
+      newLines()
         == ["goto 0 of main", "forget without-R2", "goto \(fork)", "note \"\"", "break off idle"])
     let stops = [ReachedStop(1, Moment(branch: 0, step: 3))]
     #expect(
-      written(stops) == ["goto 3", "reached 1", "goto \(fork)"])
-    #expect(written() == ["reached 0"])
+      newLines(stops) == ["goto 3", "reached 1", "goto \(fork)"])
+    #expect(newLines() == ["reached 0"])
   }
 
   /// Returns the simulated time of the previous step, in microseconds.
-  private func lastEvent(_ history: History) -> Int {
+  private func previousStepTime(_ history: History) -> Int {
     history.world(at: history.step - 1).now.microseconds
   }
 
@@ -145,29 +145,29 @@ import Testing
   }
 
   @Test func `a session can branch by waiting where the original branch has an event`() throws {
-    let page = Scenario(configuration: Configuration(seed: 1, scheme: .ideal), lines: [])
+    let scenario = Scenario(configuration: Configuration(seed: 1, scheme: .ideal), lines: [])
     let text =
-      page.text + "session 1 \"0.1\"\n"
+      scenario.text + "session 1 \"0.1\"\n"
       + "request alice get x\nstep 1\ngoto 1\nrun 1ms\nnote \"it waited\"\n"
     let loaded = try SessionReader.read(text)
     #expect(loaded.history.branches.map(\.name) == ["main", "wait"])
     #expect(loaded.history.step == 2 && loaded.history.world.now == Instant(microseconds: 1_000))
-    let again = try SessionReader.read(
-      SessionWriter.file(page, loaded.history, program: "0.1"))
-    #expect(again.history.branches.map(\.name) == ["main", "wait"])
-    #expect(again.history.world == loaded.history.world)
-    #expect(again.history.note(at: 2) == "it waited")
+    let reloaded = try SessionReader.read(
+      SessionWriter.file(scenario, loaded.history, program: "0.1"))
+    #expect(reloaded.history.branches.map(\.name) == ["main", "wait"])
+    #expect(reloaded.history.world == loaded.history.world)
+    #expect(reloaded.history.note(at: 2) == "it waited")
   }
 
   @Test func `a long session has a hash check every 1,024 steps and at its end`() throws {
     var history = History(Configuration(seed: 1, scheme: .ideal))
     try history.perform(.load(every: .milliseconds(100)))
     try history.perform(.forward(2_100))
-    let page = Scenario(configuration: Configuration(seed: 1, scheme: .ideal), lines: [])
-    let text = SessionWriter.file(page, history, program: "0.1")
-    let scenario = try Scenario(parsing: text)
-    let states = (scenario.session?.lines ?? []).compactMap(\.entry.checkedStep)
-    #expect(states == [1_024, 2_048, 2_101])
+    let scenario = Scenario(configuration: Configuration(seed: 1, scheme: .ideal), lines: [])
+    let text = SessionWriter.file(scenario, history, program: "0.1")
+    let saved = try Scenario(parsing: text)
+    let checkedSteps = (saved.session?.lines ?? []).compactMap(\.entry.checkedStep)
+    #expect(checkedSteps == [1_024, 2_048, 2_101])
     #expect(try SessionReader.read(text).history.world == history.world)
   }
 }

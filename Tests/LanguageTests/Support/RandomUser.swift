@@ -6,18 +6,18 @@ import Simulation
 /// A simulated user who performs random commands on a history and moves back and forth in time.
 struct RandomUser {
   private var generator: SyntaxGenerator
-  let page: Scenario
+  let scenario: Scenario
   private(set) var history: History
   /// The stops reached so far, each with its number, the stable ID of its branch and its step.
   private var stops: [(number: Int, branch: Int, step: Int)] = []
   /// Splits each operation into random slices of work, or nil to run each operation in one go.
-  var pieces: RandomSlicer?
+  var slicer: RandomSlicer?
   /// One line per command: its event count and final step, or the error that rejected the command.
   private(set) var transcript: [String] = []
 
   init(seed: UInt64) throws {
     generator = SyntaxGenerator(seed: seed)
-    page = try Scenario(
+    scenario = try Scenario(
       parsing: """
         title "A \\"page\\""
         world seed=\(seed) clients=3 scheme=ideal
@@ -30,11 +30,11 @@ struct RandomUser {
         expect not violated
 
         """)
-    history = History(page.configuration, limit: 1_500)
+    history = History(scenario.configuration, limit: 1_500)
   }
 
   /// The positions at which the scenario's stops were reached, omitting deleted branches.
-  var reached: [ReachedStop] {
+  var reachedStops: [ReachedStop] {
     stops.compactMap { stop in
       history.branches.firstIndex { $0.id == stop.branch }.map {
         ReachedStop(stop.number, Moment(branch: $0, step: stop.step))
@@ -45,31 +45,31 @@ struct RandomUser {
   /// Performs one random command, moves in time, or marks the next stop as reached.
   mutating func act() {
     switch generator.below(20) {
-    case 0...8: carryOut(ResumableOperation(command()))
+    case 0...8: perform(ResumableOperation(command()))
     case 9, 10:
-      carryOut(ResumableOperation(.run(.milliseconds(generator.below(300)))))
-    case 11...17: carryOut(ResumableOperation(timeCommand()))
+      perform(ResumableOperation(.run(.milliseconds(generator.below(300)))))
+    case 11...17: perform(ResumableOperation(timeCommand()))
     case 18:
       // Jump to a random step and act there at once, so that a branch can start with any command.
       history.go(to: generator.below(history.branches.count), step: generator.below(60))
-      carryOut(ResumableOperation(generator.coin() ? .run(.milliseconds(1)) : command()))
+      perform(ResumableOperation(generator.coinFlip() ? .run(.milliseconds(1)) : command()))
     default:
-      if stops.count < page.stopCount {
+      if stops.count < scenario.stopCount {
         stops.append((stops.count + 1, history.branches[history.branch].id, history.step))
       }
     }
   }
 
-  private mutating func carryOut(_ resumableOperation: ResumableOperation) {
-    var traceEvents = 0
+  private mutating func perform(_ resumableOperation: ResumableOperation) {
+    var eventCount = 0
     do throws(CommandError) {
-      if pieces != nil {
-        try pieces?.perform(resumableOperation, in: &history) { traceEvents += $0.count }
+      if slicer != nil {
+        try slicer?.perform(resumableOperation, in: &history) { eventCount += $0.count }
       } else {
         var resumableOperation = resumableOperation
-        try resumableOperation.finish(in: &history) { traceEvents += $0.count }
+        try resumableOperation.finish(in: &history) { eventCount += $0.count }
       }
-      transcript.append("\(traceEvents) happenings to step \(history.step)")
+      transcript.append("\(eventCount) happenings to step \(history.step)")
     } catch {
       transcript.append(error.description)
     }
@@ -80,7 +80,7 @@ struct RandomUser {
     let client = ClientID(generator.below(3))
     let link = LinkPattern(
       from: .replica(replica), to: generator.maybe { .replica(ReplicaID($0.below(4))) },
-      bothWays: generator.coin())
+      bothWays: generator.coinFlip())
     return switch generator.below(18) {
     case 0, 1: .request(client, .append(key: "x", value: generator.text()))
     case 2, 3, 4: .step
@@ -115,11 +115,11 @@ struct RandomUser {
     case 8: .name(generator.pick(["calm", "Main", "main", "a", "b", "c", generator.branchName()]))
     case 9: .note(generator.text())
     case 10:
-      generator.coin()
+      generator.coinFlip()
         ? .breakAt(generator.condition(depth: 1))
-        : .breakOff(generator.coin() ? history.breakpoints.first : nil)
+        : .breakOff(generator.coinFlip() ? history.breakpoints.first : nil)
     case 11:
-      generator.coin()
+      generator.coinFlip()
         ? .watch(generator.watchExpression()) : .watchOff(generator.maybe { $0.watchExpression() })
     default: .forget(branch.name)
     }
@@ -128,25 +128,26 @@ struct RandomUser {
   /// Describes the first difference between `other` and this user's history, or returns nil if they
   /// match.
   func difference(from other: History, _ stops: [ReachedStop]) -> String? {
-    let (mine, its) = (history.branches, other.branches)
-    if mine.map(\.name) != its.map(\.name) {
-      return "names \(its.map(\.name)), not \(mine.map(\.name))"
+    let (expected, actual) = (history.branches, other.branches)
+    if expected.map(\.name) != actual.map(\.name) {
+      return "names \(actual.map(\.name)), not \(expected.map(\.name))"
     }
-    if mine.map(\.parent) != its.map(\.parent) || mine.map(\.fork) != its.map(\.fork) {
+    if expected.map(\.parent) != actual.map(\.parent) || expected.map(\.fork) != actual.map(\.fork)
+    {
       return "another tree"
     }
-    for index in mine.indices {
-      let name = mine[index].name
-      if mine[index].end != its[index].end { return "\(name) ends at \(its[index].end)" }
-      if mine[index].notes != its[index].notes { return "\(name) has other notes" }
-      if mine[index].marks != its[index].marks { return "\(name) has other marks" }
-      let end = Moment(branch: index, step: mine[index].end)
+    for index in expected.indices {
+      let name = expected[index].name
+      if expected[index].end != actual[index].end { return "\(name) ends at \(actual[index].end)" }
+      if expected[index].notes != actual[index].notes { return "\(name) has other notes" }
+      if expected[index].marks != actual[index].marks { return "\(name) has other marks" }
+      let end = Moment(branch: index, step: expected[index].end)
       if history.world(at: end) != other.world(at: end) { return "\(name) ends otherwise" }
     }
     if history.breakpoints != other.breakpoints { return "other breakpoints" }
-    if history.watched != other.watched { return "other watched values" }
+    if history.watchExpressions != other.watchExpressions { return "other watched values" }
     if history.branch != other.branch || history.step != other.step { return "another moment" }
     if history.world != other.world { return "another world" }
-    return reached == stops ? nil : "stops \(stops), not \(reached)"
+    return reachedStops == stops ? nil : "stops \(stops), not \(reachedStops)"
   }
 }

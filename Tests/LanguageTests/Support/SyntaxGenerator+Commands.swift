@@ -10,7 +10,8 @@ extension SyntaxGenerator {
     case 0: .step
     case 1: .run(duration())
     case 2:
-      .runUntil(condition(depth: 3), within: machines == nil ? maybe { $0.duration() } : duration())
+      .runUntil(
+        condition(depth: 3), within: replicaCount == nil ? maybe { $0.duration() } : duration())
     case 3: .deliver(message())
     case 4: .drop(message())
     case 5: .duplicate(message())
@@ -26,30 +27,38 @@ extension SyntaxGenerator {
     case 15: .cut(link())
     case 16: .lose(link(), percent: below(101))
     case 17: .heal(maybe { $0.link() })
-    case 18: .partition([[.replica(ReplicaID(0)), .client(ClientID(1))], [.replica(replica7())]])
+    case 18:
+      .partition([
+        [.replica(ReplicaID(0)), .client(ClientID(1))], [.replica(replicaOtherThanR0())],
+      ])
     case 19: .silence(replica())
     case 20: .equivocate(replica(), equivocation())
     case 21: .honest(replica())
-    case 22: .rule(pick(Rule.allCases.filter { $0.cannotBeOff(in: .pbft) == nil }), isOn: coin())
+    case 22:
+      .rule(
+        pick(Rule.allCases.filter { $0.reasonCannotBeDisabled(in: .pbft) == nil }), isOn: coinFlip()
+      )
     case 23: .restartEmpty(replica())
     case 24: .corruptState(replica())
-    case 25: .misbehave(replica(), misconduct())
+    case 25: .misbehave(replica(), faultSpecification())
     case 26: .alter(message(), alteration())
-    case 27: .misbehaveClient(client(), clientMisconduct())
+    case 27: .misbehaveClient(client(), clientFault())
     case 28: .honestClient(client())
     case 29: .twin(ReplicaID(0), [])
     case 30:
-      .twin(ReplicaID(0), [[.replica(replica7())], [.client(client()), .replica(ReplicaID(9))]])
-    case 31: .spreadTimers(by: coin() ? .seconds(0) : duration())
+      .twin(
+        ReplicaID(0),
+        [[.replica(replicaOtherThanR0())], [.client(client()), .replica(ReplicaID(9))]])
+    case 31: .spreadTimers(by: coinFlip() ? .seconds(0) : duration())
     case 32: .jitter(link(), upTo: duration())
     case 33: .duplicateLink(link(), percent: below(101))
     case 34: .timeout(replica(), duration())
-    case 35: .ifAny(onMessage())
+    case 35: .ifAny(messageCommand())
     default: .forge(forgery())
     }
   }
 
-  private mutating func onMessage() -> Command {
+  private mutating func messageCommand() -> Command {
     pick([
       .deliver(message()), .drop(message()), .duplicate(message()), .hold(message()),
       .release(message()), .alter(message(), alteration()),
@@ -57,7 +66,7 @@ extension SyntaxGenerator {
     ])
   }
 
-  private mutating func clientMisconduct() -> ClientFault {
+  private mutating func clientFault() -> ClientFault {
     pick([
       .onlyTo(replica()), .mute, .slow(duration()), .oldTimestamps, .twoOperations, .hugeTimestamp,
       .impatient, .unsigned, .badMAC([replica()]), .badMACToBackups, .writeAsRead,
@@ -66,12 +75,12 @@ extension SyntaxGenerator {
 
   private mutating func alteration() -> Alteration {
     switch below(10) {
-    case 0...4: common()
+    case 0...4: commonAlteration()
     case 5: .result(text())
     case 9:
-      coin()
-        ? .entry(pick([.p, .o]), .number(sequence()), common())
-        : .entry(pick([.c, .v]), .replica(replica()), common())
+      coinFlip()
+        ? .entry(pick([.p, .o]), .number(sequence()), commonAlteration())
+        : .entry(pick([.c, .v]), .replica(replica()), commonAlteration())
     case 6: .repeated(after: duration())
     case 7: .stale
     default: .corrupt
@@ -80,25 +89,27 @@ extension SyntaxGenerator {
 
   /// Returns an alteration that applies both to a whole message and to an entry of the sets P, O, C
   /// and V.
-  private mutating func common() -> Alteration {
+  private mutating func commonAlteration() -> Alteration {
     pick([.view(view()), .sequence(sequence()), .digest(digest()), .sender(replica()), .withheld])
   }
 
-  private mutating func replica7() -> ReplicaID { ReplicaID(1 + below(machines == nil ? 7 : 2)) }
-
-  private mutating func equivocation() -> Equivocation {
-    let shares = some(3) { generator in
-      Equivocation.Share(
-        generator.request(), [generator.replica()] + generator.some(2) { $0.replica() })
-    }
-    return shares.isEmpty && coin()
-      ? Equivocation(with: replica()) : Equivocation(shares: shares, votes: coin())
+  private mutating func replicaOtherThanR0() -> ReplicaID {
+    ReplicaID(1 + below(replicaCount == nil ? 7 : 2))
   }
 
-  private mutating func misconduct() -> FaultSpecification {
+  private mutating func equivocation() -> Equivocation {
+    let shares = list(upTo: 3) { generator in
+      Equivocation.Share(
+        generator.request(), [generator.replica()] + generator.list(upTo: 2) { $0.replica() })
+    }
+    return shares.isEmpty && coinFlip()
+      ? Equivocation(with: replica()) : Equivocation(shares: shares, votes: coinFlip())
+  }
+
+  private mutating func faultSpecification() -> FaultSpecification {
     let kind = pick(FaultKind.allCases)
     let parameter: FaultSpecification.Parameter? =
-      switch kind.form {
+      switch kind.parameterForm {
       case .none: nil
       case .message: .message(pick(Message.Kind.allCases))
       case .client: .client(client())
@@ -141,22 +152,24 @@ extension SyntaxGenerator {
         view(),
         stable: maybe { generator in
           Forgery.ClaimedCheckpoint(
-            generator.sequence(), generator.digest(), from: generator.some(3) { $0.replica() })
+            generator.sequence(), generator.digest(), from: generator.list(upTo: 3) { $0.replica() }
+          )
         },
-        prepared: some(2) { Forgery.ClaimedProof($0.sequence(), $0.view(), $0.digest()) })
-    case .newView: .newView(view(), from: some(3) { $0.replica() }, emptyO: coin())
+        prepared: list(upTo: 2) { Forgery.ClaimedProof($0.sequence(), $0.view(), $0.digest()) })
+    case .newView: .newView(view(), from: list(upTo: 3) { $0.replica() }, emptyO: coinFlip())
     case .status: .status(view())
     case .decided: .decided(sequence(), digest())
     case .fetch: .fetch(sequence(), digest())
-    case .data: coin() ? .data(sequence(), digest()) : .dataState(sequence())
+    case .data: coinFlip() ? .data(sequence(), digest()) : .dataState(sequence())
     case .epoch:
       .epoch(
-        below(9), members: [replica()] + some(3) { $0.replica() }, from: some(3) { $0.replica() })
+        below(9), members: [replica()] + list(upTo: 3) { $0.replica() },
+        from: list(upTo: 3) { $0.replica() })
     case let kind:
       .told(
         kind,
         Forgery.CrashTolerantFields(
-          view(), maybe { $0.sequence() }, of: maybe { $0.view() }, some(3) { $0.digest() }))
+          view(), maybe { $0.sequence() }, of: maybe { $0.view() }, list(upTo: 3) { $0.digest() }))
     }
   }
 
@@ -169,7 +182,7 @@ extension SyntaxGenerator {
   }
 
   mutating func condition(depth: Int) -> Condition {
-    if depth > 0, coin() {
+    if depth > 0, coinFlip() {
       return switch below(4) {
       case 3: .among([.pbft], condition(depth: depth - 1))
       case 0: .not(condition(depth: depth - 1))
@@ -198,11 +211,11 @@ extension SyntaxGenerator {
     case 10: .violated(maybe { $0.pick(Invariant.allCases) })
     case 11: .idle
     case 12:
-      .measure(pick(Measure.allCases), coin() ? .equal : .atMost, below(1_000), scope())
+      .measure(pick(Measure.allCases), coinFlip() ? .equal : .atMost, below(1_000), scope())
     case 13: .acceptedRule(pick(Rule.allCases), scope())
     case 14: .sent(link(of: pick(Message.Kind.allCases)), pick(Relation.allCases), below(3))
     case 15:
-      coin()
+      coinFlip()
         ? .contains(
           pick([.p, .o]), .number(sequence()), maybe { $0.digest() }, scope())
         : .contains(pick([.c, .v]), maybe { .replica($0.replica()) }, nil, scope())

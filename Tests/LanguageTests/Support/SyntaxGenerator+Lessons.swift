@@ -11,8 +11,8 @@ extension SyntaxGenerator {
     switch form {
     case 0: .show(tabSelection())
     case 1: .focus(replica())
-    case 2: .big(coin())
-    case 3: .point(maybe { $0.pointer() })
+    case 2: .big(coinFlip())
+    case 3: .point(maybe { $0.highlightTarget() })
     case 4: .presenterNote(text())
     case 5: .ask(text())
     case 6: .choice(choice())
@@ -23,11 +23,11 @@ extension SyntaxGenerator {
     case 11: .free(text())
     case 12: .task(text())
     case 13: .when(condition(depth: 2), text())
-    case 14: .until(condition(depth: 2), text: coin() ? "alice has her result" : nil)
+    case 14: .until(condition(depth: 2), text: coinFlip() ? "alice has her result" : nil)
     case 15:
       .goal(
         LessonLine.Goal(
-          condition(depth: 2), points: 1 + below(9), text: maybe { $0.text() }, isKept: coin()))
+          condition(depth: 2), points: 1 + below(9), text: maybe { $0.text() }, isKept: coinFlip()))
     case 16: .allow(["crash", "heal", "request"])
     case 17: .limit(pick([.commands(1 + below(9)), .faults(below(3)), .time(duration())]))
     case 18: .hint(text())
@@ -37,17 +37,17 @@ extension SyntaxGenerator {
 
   private mutating func tabSelection() -> TabSelection {
     pick([
-      .cluster, .network, .diagram, .ladder, .timeline, .beside, .quorums(maybe { $0.sequence() }),
+      .cluster, .network, .diagram, .ladder, .timeline, .compare, .quorums(maybe { $0.sequence() }),
       .viewChange(maybe { $0.view() }), .message(maybe { $0.message() }),
       .rules(maybe { $0.pick(Rule.allCases) }),
     ])
   }
 
-  private mutating func pointer() -> HighlightTarget {
+  private mutating func highlightTarget() -> HighlightTarget {
     pick([
       .replica(replica()),
-      .cell(
-        replica(), pick(machines == nil ? Milestone.all(in: .pbft) : Milestone.allCases),
+      .milestone(
+        replica(), pick(replicaCount == nil ? Milestone.all(in: .pbft) : Milestone.allCases),
         SequenceNumber(1 + below(2))),
       .timer(.replica(replica()), .viewChange), .timer(.client(client()), .retry),
       .message(message()), .rule(pick(Rule.allCases)),
@@ -60,7 +60,7 @@ extension SyntaxGenerator {
   }
 
   private mutating func expression() -> AnswerExpression {
-    let n = SequenceNumber(1 + below(machines == nil ? 20 : 2))
+    let n = SequenceNumber(1 + below(replicaCount == nil ? 20 : 2))
     let votes = VoteKind.allCases.map(\.message) + [.prepareOk, .accepted]
     return pick([
       .whether(condition(depth: 2)),
@@ -68,11 +68,11 @@ extension SyntaxGenerator {
       .who(.crashed(ReplicaID(0))),
       .watchExpression(watchExpression()),
       .primary(view()), .copies(link(of: .prepare)), .votes(replica(), pick(votes), n),
-      .lack(replica(), pick(votes), n), .digest(replica(), n), .proposals(replica()),
+      .missingVotes(replica(), pick(votes), n), .digest(replica(), n), .proposals(replica()),
       .size(pick(AnswerExpression.ClusterSize.allCases)),
-      .stated(
+      .literal(
         pick([
-          .truth(coin()), .number(below(99)), .replica(replica()), .rule(pick(Rule.allCases)),
+          .truth(coinFlip()), .number(below(99)), .replica(replica()), .rule(pick(Rule.allCases)),
           .word(text()),
         ]),
         given: maybe { $0.condition(depth: 1) }),

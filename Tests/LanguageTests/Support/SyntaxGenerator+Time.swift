@@ -11,8 +11,8 @@ extension SyntaxGenerator {
     case 1: .back(1 + below(3))
     case 2: .backFor(duration())
     case 3: .backUntil(condition(depth: 3))
-    case 4: .next(landmark())
-    case 5: .previous(landmark())
+    case 4: .next(navigationTarget())
+    case 5: .previous(navigationTarget())
     case 6: .goTo(step: maybe { $0.below(100_000) }, branch: maybe { $0.branchName() })
     case 7: .name(branchName())
     case 8: .note(text())
@@ -26,11 +26,11 @@ extension SyntaxGenerator {
     }
   }
 
-  mutating func landmark() -> NavigationTarget {
+  mutating func navigationTarget() -> NavigationTarget {
     switch below(4) {
     case 0: .at(replica())
     case 1: .change(watchExpression())
-    default: pick(NavigationTarget.general)
+    default: pick(NavigationTarget.withoutArguments)
     }
   }
 
@@ -45,9 +45,9 @@ extension SyntaxGenerator {
 
   mutating func branchName() -> String {
     while true {
-      let letters = Array("aZ09-_endstrofCR2")
-      let name = String((0..<(1 + below(Branch.longestName))).map { _ in pick(letters) })
-      if Branch.isName(name) { return name }
+      let alphabet = Array("aZ09-_endstrofCR2")
+      let name = String((0..<(1 + below(Branch.maxNameLength))).map { _ in pick(alphabet) })
+      if Branch.isValidName(name) { return name }
     }
   }
 }

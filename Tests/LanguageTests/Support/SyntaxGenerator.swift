@@ -6,39 +6,39 @@ struct SyntaxGenerator {
   var random: SplitMix64
   /// The cluster size, if generated values must be small enough to be meaningful in a short run of
   /// that cluster.
-  var machines: Int?
+  var replicaCount: Int?
 
   init(seed: UInt64) { random = SplitMix64(seed) }
 
   mutating func below(_ bound: Int) -> Int { Int.random(in: 0..<bound, using: &random) }
-  mutating func coin() -> Bool { below(2) == 0 }
+  mutating func coinFlip() -> Bool { below(2) == 0 }
 
   mutating func pick<Value>(_ values: [Value]) -> Value { values[below(values.count)] }
 
-  mutating func some<Value>(_ most: Int, _ make: (inout Self) -> Value) -> [Value] {
-    (0..<below(most + 1)).map { _ in make(&self) }
+  mutating func list<Value>(upTo maxCount: Int, _ make: (inout Self) -> Value) -> [Value] {
+    (0..<below(maxCount + 1)).map { _ in make(&self) }
   }
 
   /// Returns a generated value half of the time, and nil otherwise.
   mutating func maybe<Value>(_ make: (inout Self) -> Value) -> Value? {
-    coin() ? make(&self) : nil
+    coinFlip() ? make(&self) : nil
   }
 
-  mutating func replica() -> ReplicaID { ReplicaID(below(machines ?? 13)) }
-  mutating func client() -> ClientID { ClientID(below(machines == nil ? 12 : 2)) }
-  mutating func principal() -> Principal { coin() ? .replica(replica()) : .client(client()) }
+  mutating func replica() -> ReplicaID { ReplicaID(below(replicaCount ?? 13)) }
+  mutating func client() -> ClientID { ClientID(below(replicaCount == nil ? 12 : 2)) }
+  mutating func principal() -> Principal { coinFlip() ? .replica(replica()) : .client(client()) }
   mutating func view() -> View { View(below(5)) }
   mutating func sequence() -> SequenceNumber {
-    if machines != nil, below(8) > 0 { return SequenceNumber(below(4)) }
-    return SequenceNumber(coin() ? below(20) : 1_000_000_000 - below(5))
+    if replicaCount != nil, below(8) > 0 { return SequenceNumber(below(4)) }
+    return SequenceNumber(coinFlip() ? below(20) : 1_000_000_000 - below(5))
   }
   mutating func duration() -> Duration {
-    if machines != nil { return .milliseconds(below(300)) }
+    if replicaCount != nil { return .milliseconds(below(300)) }
     return Duration(
       microseconds: pick([1, 999, 1_000, 1_001, 250_000, 1_500_000, 60_000_000]) * below(99))
   }
   mutating func request() -> RequestName {
-    RequestName(client(), Timestamp(below(machines == nil ? 100 : 3)))
+    RequestName(client(), Timestamp(below(replicaCount == nil ? 100 : 3)))
   }
 
   mutating func text() -> String {
@@ -47,11 +47,11 @@ struct SyntaxGenerator {
         "", "and", "or", "within", "at", "a b", "\"", "\\", "\u{301}x", "é\n", "#", "\u{7}",
       ])
     }
-    let letters: [Unicode.Scalar] = [
+    let alphabet: [Unicode.Scalar] = [
       "a", "B", "7", "_", ".", "-", " ", "\"", "\\", "\t", "é", "\u{301}", "∅",
     ]
     var text = String.UnicodeScalarView()
-    for _ in 0..<below(7) { text.append(pick(letters)) }
+    for _ in 0..<below(7) { text.append(pick(alphabet)) }
     return String(text)
   }
 
@@ -59,8 +59,8 @@ struct SyntaxGenerator {
     switch below(4) {
     case 0: .null
     case 1: .bogus
-    case 2: .letter(below(coin() ? 30 : 20_000))
-    default: .requests([request()] + some(2) { $0.request() })
+    case 2: .letter(below(coinFlip() ? 30 : 20_000))
+    default: .requests([request()] + list(upTo: 2) { $0.request() })
     }
   }
 
@@ -70,7 +70,7 @@ struct SyntaxGenerator {
   mutating func link(of kind: Message.Kind?) -> LinkPattern {
     let (from, to) = (maybe { $0.principal() }, maybe { $0.principal() })
     return LinkPattern(
-      from: from, to: to, bothWays: coin(), only: filter(of: kind), fromTwin: isTwin(from),
+      from: from, to: to, bothWays: coinFlip(), only: filter(of: kind), fromTwin: isTwin(from),
       toTwin: isTwin(to))
   }
 
@@ -87,8 +87,8 @@ struct SyntaxGenerator {
   }
 
   mutating func message() -> MessageReference {
-    coin()
-      ? .number(below(machines == nil ? 1_000 : 40))
+    coinFlip()
+      ? .number(below(replicaCount == nil ? 1_000 : 40))
       : .described(link(of: pick(Message.Kind.allCases)))
   }
 

@@ -18,40 +18,48 @@ import Testing
     return text.unicodeScalars.map { extras[$0] ?? UInt8($0.value) }
   }
 
-  private func read(_ bytes: [UInt8], piece: Int) throws -> [String] {
+  private func read(_ bytes: [UInt8], chunkSize: Int) throws -> [String] {
     var reader = TextReader()
     var lines: [String] = []
     var rest = bytes[...]
     while !reader.isFinished {
-      if rest.isEmpty { try reader.finish() } else { try reader.append(Array(rest.prefix(piece))) }
-      rest = rest.dropFirst(piece)
+      if rest.isEmpty {
+        try reader.finish()
+      } else {
+        try reader.append(Array(rest.prefix(chunkSize)))
+      }
+      rest = rest.dropFirst(chunkSize)
       while let line = try reader.nextLine() { lines.append(String(decoding: line, as: UTF8.self)) }
     }
     return lines
   }
 
   @Test(arguments: ["\n", "\r\n", "\r", "\u{2028}", "\u{2029}", "\u{85}", "\u{b}"], [true, false])
-  func `all encodings, line endings and chunk sizes give the same lines`(ending: String, isEnded: Bool) throws {
-    let text = Self.lines.joined(separator: ending) + (isEnded ? ending : "")
+  func `all encodings, line endings and chunk sizes give the same lines`(
+    ending: String, endsWithLineBreak: Bool
+  ) throws {
+    let text = Self.lines.joined(separator: ending) + (endsWithLineBreak ? ending : "")
     var files = [text, "\u{feff}" + text].flatMap {
       [Array($0.utf8), Self.utf16($0, bigEndian: true), Self.utf16($0, bigEndian: false)]
     }
     if ending.utf8.allSatisfy({ $0 < 0x80 }) { files.append(Self.windows1252(text)) }
     for bytes in files {
-      for piece in [1, 2, 3, 7, 1_000] { #expect(try read(bytes, piece: piece) == Self.lines) }
+      for chunkSize in [1, 2, 3, 7, 1_000] {
+        #expect(try read(bytes, chunkSize: chunkSize) == Self.lines)
+      }
       let decoded = try DecodedText(bytes)
-      #expect(decoded.text == Self.lines.joined(separator: "\n") + (isEnded ? "\n" : ""))
+      #expect(decoded.text == Self.lines.joined(separator: "\n") + (endsWithLineBreak ? "\n" : ""))
     }
     #expect(Array(TextLines(text)) == Self.lines)
   }
 
-  @Test func `the reader keeps surrogate pairs, and line separators inside quotation marks`() throws {
+  @Test func `the reader keeps surrogate pairs, and line separators inside quotation marks`() throws
+  {
     let line = "note \"🙂 \\\" \u{2028}\""
-    #expect(try read(Self.utf16(line, bigEndian: false), piece: 3) == [line])
+    #expect(try read(Self.utf16(line, bigEndian: false), chunkSize: 3) == [line])
   }
 
-  @Test func `undecodable bytes in a comment do not affect the rest of the line`() throws
-  {
+  @Test func `undecodable bytes in a comment do not affect the rest of the line`() throws {
     let bytes =
       Array("title \"é\" # ".utf8) + [0xff, 0x81, 0xc3] + Array("\nheal\n#".utf8) + [0x90]
     #expect(try Scenario(parsing: DecodedText(bytes).text).title == "é")
@@ -64,7 +72,9 @@ import Testing
       [0xcf, 0xf0, 0xe8, 0xe2, 0xe5, 0xf2], [0xc4, 0xe3, 0xba, 0xc3], [0xc3, 0xa9, 0x20, 0xff],
       [0x81],
     ] as [[UInt8]])
-  func `a value in an unknown encoding gives an error that lists the supported encodings`(value: [UInt8]) throws {
+  func `a value in an unknown encoding gives an error that lists the supported encodings`(
+    value: [UInt8]
+  ) throws {
     let text = try DecodedText(Array("heal\nrequest alice put x \"".utf8) + value + [0x22]).text
     let error = #expect(throws: LanguageError.self) { try Scenario(parsing: text) }
     #expect(error?.line == 2)
@@ -77,7 +87,9 @@ import Testing
       (Array("%PDF-1.7".utf8), "PDF"), ([0x50, 0x4b, 3, 4, 0], "zip"),
       ([1, 2, 0, 0, 7], "not a text"),
     ] as [([UInt8], String)])
-  func `the error for a UTF-32, RTF, PDF, zip or binary file names the format`(bytes: [UInt8], name: String) {
+  func `the error for a UTF-32, RTF, PDF, zip or binary file names the format`(
+    bytes: [UInt8], name: String
+  ) {
     let problem = #expect(throws: TextProblem.self) { try DecodedText(bytes) }
     #expect(problem?.description.contains(name) == true)
   }

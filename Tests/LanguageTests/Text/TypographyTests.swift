@@ -32,7 +32,9 @@ import Testing
     ("```pbft\nheal\n```", "heal"), ("~~~\nheal\n~~~\n", "heal"), ("`heal`", "heal"),
     ("```heal```", "heal"), (": heal", "heal"), ("  :heal", "heal"), ("：heal", "heal"),
   ])
-  func `typographic punctuation and chat markup parse like the plain ASCII form`(text: String, plain: String) throws {
+  func `typographic punctuation and chat markup parse like the plain ASCII form`(
+    text: String, plain: String
+  ) throws {
     #expect(try statements(text) == statements(plain))
   }
 
@@ -40,13 +42,16 @@ import Testing
     ("你好，世界", "你好，世界"), ("a→b", "a→b"), ("１", "１"), ("it’s", "it’s"), ("a–b", "a–b"),
     ("\"“a”\u{a0}\"", "“a”\u{a0}"), ("\"a->b\"", "a->b"),
   ])
-  func `typographic characters inside a request value are preserved`(written: String, value: String) throws {
+  func `typographic characters inside a request value are preserved`(written: String, value: String)
+    throws
+  {
     let request = Command.request(ClientID(0), .put(key: "x", value: value))
     #expect(try statements("request alice put x \(written)") == [.command(request)])
     #expect(try statements(request.text) == [.command(request)])
   }
 
-  @Test func `typographic punctuation is accepted in the title and the configuration line`() throws {
+  @Test func `typographic punctuation is accepted in the title and the configuration line`() throws
+  {
     let scenario = try Scenario(parsing: "title “Crash”\nworld n＝7 latency=5ms…9ms\nheal")
     #expect(
       scenario == (try Scenario(parsing: "title \"Crash\"\nworld n=7 latency=5ms..9ms\nheal")))
@@ -67,9 +72,11 @@ import Testing
     ("say “open", "this quotation mark is never closed"),
     (String(repeating: "in pbft ", count: 6_000) + "heal", "`in` is nested too deeply"),
   ])
-  func `text that cannot be parsed gives an error that names the cause`(text: String, words: String) {
+  func `text that cannot be parsed gives an error that names the cause`(
+    text: String, expectedMessage: String
+  ) {
     let error = #expect(throws: LanguageError.self) { try statements(text) }
-    #expect(error?.description.contains(words) == true, "\(String(describing: error))")
+    #expect(error?.description.contains(expectedMessage) == true, "\(String(describing: error))")
   }
 
   @Test(arguments: [
@@ -78,10 +85,10 @@ import Testing
     ("restart R2", false), ("request alice put x a", false), ("note \"my la", false),
   ])
   func `an unterminated last session line is read only if it cannot be truncated`(
-    line: String, counts: Bool
+    line: String, isRead: Bool
   ) throws {
     let session = try #require(Scenario(parsing: "world n=13\nsession 1 \"0.1\"\n" + line).session)
-    #expect(session.lines.count == (counts ? 1 : 0))
-    #expect(session.ignoredLine?.number == (counts ? nil : 3))
+    #expect(session.lines.count == (isRead ? 1 : 0))
+    #expect(session.ignoredLine?.number == (isRead ? nil : 3))
   }
 }

@@ -5,15 +5,17 @@ import Simulation
 import Testing
 
 /// Pairs of canonically equivalent strings that consist of different Unicode scalars.
-private let pairs = [
+private let equivalentPairs = [
   ("\u{E9}", "e\u{301}"), ("\u{1EC7}", "e\u{302}\u{323}"), ("한", "\u{1112}\u{1161}\u{11AB}"),
   ("が", "か\u{3099}"), ("שּׁ", "ש\u{5C1}\u{5BC}"), ("Å", "\u{212B}"), ("豈", "\u{F900}"),
 ]
 
 @Suite struct `Unicode normalisation` {
-  @Test(arguments: pairs)
-  func `canonically equivalent strings parse to identical bytes`(composed: String, pieces: String) throws {
-    func page(_ letter: String) throws -> Scenario {
+  @Test(arguments: equivalentPairs)
+  func `canonically equivalent strings parse to identical bytes`(
+    composed: String, decomposed: String
+  ) throws {
+    func scenario(_ letter: String) throws -> Scenario {
       try Scenario(
         parsing: """
           title "\(letter)"
@@ -28,13 +30,14 @@ private let pairs = [
           """)
     }
 
-    let (one, other) = (try page(composed), try page(pieces))
+    let (fromComposed, fromDecomposed) = (try scenario(composed), try scenario(decomposed))
 
-    #expect(Array(one.text.utf8) == Array(other.text.utf8))
-    #expect(Array(try Scenario(parsing: one.text).text.utf8) == Array(one.text.utf8))
+    #expect(Array(fromComposed.text.utf8) == Array(fromDecomposed.text.utf8))
+    #expect(
+      Array(try Scenario(parsing: fromComposed.text).text.utf8) == Array(fromComposed.text.utf8))
     var worlds = [World(Configuration()), World(Configuration())]
-    _ = try worlds[0].perform(one.commands[0])
-    _ = try worlds[1].perform(other.commands[0])
+    _ = try worlds[0].perform(fromComposed.commands[0])
+    _ = try worlds[1].perform(fromDecomposed.commands[0])
     #expect(worlds[0].stateHash == worlds[1].stateHash)
   }
 
@@ -54,9 +57,9 @@ private let pairs = [
   @Test func `a decomposed value survives saving and loading a session`() throws {
     var history = History(Configuration())
     try history.perform(.request(ClientID(0), .put(key: "x", value: "e\u{301}")))
-    let page = try Scenario(parsing: "step\n")
+    let scenario = try Scenario(parsing: "step\n")
 
-    let loaded = try SessionReader.read(SessionWriter.file(page, history, program: "0.1"))
+    let loaded = try SessionReader.read(SessionWriter.file(scenario, history, program: "0.1"))
 
     #expect(loaded.history.world.stateHash == history.world.stateHash)
   }
@@ -70,16 +73,18 @@ private let pairs = [
   }
 
   @Test(arguments: ["😀", "a\u{200D}b", "\u{301}a", "12", "١٢", "a.b", "a\u{202E}b", "主 节"])
-  func `emoji, invisible characters, dots, spaces and bare numbers are invalid branch names`(name: String) {
-    #expect(!Branch.isName(name))
+  func `emoji, invisible characters, dots, spaces and bare numbers are invalid branch names`(
+    name: String
+  ) {
+    #expect(!Branch.isValidName(name))
   }
 }
 
 @Suite struct `Very long input` {
-  static let many = 10_000
+  static let repeatCount = 10_000
 
   /// Command templates, in which `%` marks where the long word is inserted.
-  static let places = [
+  static let templates = [
     "%", "% x", "crash %", "run %", "run until %", "run until R0 %", "run until view %", "fire %",
     "run until executed % at all correct", "run until alice/% accepted", "deliver %",
     "deliver PREPARE %", "deliver PREPARE R0>R1 %", "alter #1 %", "request %", "request alice %",
@@ -98,30 +103,32 @@ private let pairs = [
   ]
 
   @Test(arguments: words)
-  func `a very long word gives a short error message at any position in a command`(name: String, word: String) {
-    let long = String(repeating: word, count: Self.many)
-    for place in Self.places {
-      let line = place.replacing("%", with: long, maxReplacements: 1)
+  func `a very long word gives a short error message at any position in a command`(
+    name: String, word: String
+  ) {
+    let long = String(repeating: word, count: Self.repeatCount)
+    for template in Self.templates {
+      let line = template.replacing("%", with: long, maxReplacements: 1)
       do throws(LanguageError) {
         _ = try Scenario(parsing: line + "\n")
       } catch {
-        #expect(error.description.utf8.count < 2_000, "\(place) with \(name)")
+        #expect(error.description.utf8.count < 2_000, "\(template) with \(name)")
       }
     }
   }
 
   @Test func `very long valid input is parsed`() throws {
-    let rules = String(repeating: "join,back-off,", count: Self.many) + "join"
-    let world = try Configuration(parsing: "without=\(rules)", base: Configuration())
+    let rules = String(repeating: "join,back-off,", count: Self.repeatCount) + "join"
+    let configuration = try Configuration(parsing: "without=\(rules)", base: Configuration())
 
-    #expect(world.settings.rulesOff.rules.count == 2)
+    #expect(configuration.settings.rulesOff.rules.count == 2)
     let scenario = try Scenario(parsing: String(repeating: "say \"主\"\n", count: 20_000) + "step\n")
     #expect(scenario.lines.count == 20_001)
   }
 
   @Test(arguments: ["(", "not ", "idle and ", "not (idle or "])
   func `a deeply nested condition is rejected`(opening: String) {
-    let line = String(repeating: opening, count: Self.many) + "idle"
+    let line = String(repeating: opening, count: Self.repeatCount) + "idle"
 
     #expect(throws: LanguageError.self) { try Condition(parsing: line, in: Vocabulary()) }
   }

@@ -8,7 +8,7 @@ import Testing
 
 @Suite struct `The settings file` {
   @Test func `a settings file sets the appearance, playback speed and key bindings`() {
-    let wishes = DisplayPreferences(
+    let preferences = DisplayPreferences(
       parsing: """
         \u{FEFF}# for lectures
         theme light # a projector
@@ -19,16 +19,17 @@ import Testing
         pace x1/2
         key F6 step
         """)
-    #expect(wishes.parseErrors.isEmpty)
-    #expect(wishes.theme == Themes.light && wishes.ascii == true && wishes.motion == false)
-    #expect(wishes.mouse == false && wishes.pace == .slow)
-    #expect(wishes.keys.action(for: .function(6)) == .forward)
+    #expect(preferences.parseErrors.isEmpty)
+    #expect(
+      preferences.theme == Themes.light && preferences.ascii == true && preferences.motion == false)
+    #expect(preferences.mouse == false && preferences.pace == .slow)
+    #expect(preferences.keys.action(for: .function(6)) == .forward)
   }
 
   @Test func `an empty settings file leaves every preference unset`() {
-    let wishes = DisplayPreferences(parsing: "")
-    #expect(wishes.theme == nil && wishes.ascii == nil && wishes.motion == nil)
-    #expect(wishes.mouse == nil && wishes.pace == nil && wishes.keys.isStandard)
+    let preferences = DisplayPreferences(parsing: "")
+    #expect(preferences.theme == nil && preferences.ascii == nil && preferences.motion == nil)
+    #expect(preferences.mouse == nil && preferences.pace == nil && preferences.keys.isStandard)
   }
 
   @Test(arguments: [
@@ -53,15 +54,15 @@ import Testing
     ("t\u{0}heme", 2, "the control character U+0000 is not allowed"),
   ])
   func `a bad settings line is reported with its position; other lines still apply`(
-    text: String, column: Int, words: String
+    text: String, column: Int, expectedMessage: String
   ) throws {
-    let wishes = DisplayPreferences(parsing: "motion off\n\(text)\npace x6")
-    let parseError = try #require(wishes.parseErrors.first)
-    #expect(wishes.parseErrors.count == 1, "\(wishes.parseErrors)")
+    let preferences = DisplayPreferences(parsing: "motion off\n\(text)\npace x6")
+    let parseError = try #require(preferences.parseErrors.first)
+    #expect(preferences.parseErrors.count == 1, "\(preferences.parseErrors)")
     #expect(parseError.line == 1 + text.split(separator: "\n").count && parseError.column == column)
     let message = parseError.message.replacing("line 2", with: "line 1")
-    #expect(message.contains(words), "\(message)")
-    #expect(wishes.motion == false && wishes.pace == .faster)
+    #expect(message.contains(expectedMessage), "\(message)")
+    #expect(preferences.motion == false && preferences.pace == .faster)
   }
 
   @Test func `every bindable action has a unique name that the settings file accepts`() {
@@ -77,8 +78,8 @@ import Testing
       guard entry.name?.hasPrefix("page-") == false,
         ![.nextPane, .previousPane].contains(entry.action)
       else { continue }
-      let wishes = DisplayPreferences(parsing: "key F12 \(entry.hint)")
-      #expect(wishes.keys.action(for: .function(12)) == entry.action, "\(entry.hint)")
+      let preferences = DisplayPreferences(parsing: "key F12 \(entry.hint)")
+      #expect(preferences.keys.action(for: .function(12)) == entry.action, "\(entry.hint)")
     }
   }
 
@@ -114,7 +115,7 @@ import Testing
     let step = driver.model.history.step
     driver.press(.character("x"), .down)
     #expect(
-      driver.model.history.step == step + 1 && driver.picture(160, 40).text.contains("X drop"))
+      driver.model.history.step == step + 1 && driver.render(160, 40).text.contains("X drop"))
     let inFlight = driver.model.world.inFlight.count
     driver.press(.character("X"))
     #expect(driver.model.world.inFlight.count == inFlight - 1)
@@ -123,7 +124,7 @@ import Testing
   @Test func `a letter bound to the up arrow moves the selection in lists and windows`() throws {
     var driver = try driver("key k up\nkey K state")
     driver.press(.character("R"), .down, .down, .character("k"))
-    #expect(driver.model.tabs[RulesTab.self].choice == 1)
+    #expect(driver.model.tabs[RulesTab.self].selectedIndex == 1)
     driver.press(.character("C"), .character("b"), .down, .down, .character("k"))
     #expect(driver.model.shown(FaultWindow.self)?.choice == 1)
   }
@@ -157,9 +158,10 @@ import Testing
     var driver = try driver("key n down\nkey N request\nkey ] step\nkey P phase")
     driver.model.toggleTour()
     driver.press(.character(" "), times: 2)
-    #expect(driver.text.replacing("▌", with: "").told("then P for the next phase"))
+    #expect(driver.text.replacing("▌", with: "").containsWords("then P for the next phase"))
     driver.press(.character(" "))
-    #expect(driver.text.told("Press c to crash") && driver.text.told("then N to send"))
+    #expect(
+      driver.text.containsWords("Press c to crash") && driver.text.containsWords("then N to send"))
     let map = driver.model.keys
     #expect(
       map.translated("at n = 1, n = 2; n sends a new request")
@@ -173,8 +175,9 @@ import Testing
     var driver = try driver("key : step\nkey F9 cmd\nkey n down\nkey N request")
     #expect(driver.model.keys.translated(driver.model.hint(.hints)) == "F9 hint for help")
     driver.press(.character("b"))
-    driver.choose("equivocate R0 alice/1>R1,R2 bob/1>R3")
-    #expect(driver.shows("Tab: edit") && driver.text.told("press N to send"), "\(driver.text)")
+    driver.selectFault("equivocate R0 alice/1>R1,R2 bob/1>R3")
+    #expect(
+      driver.shows("Tab: edit") && driver.text.containsWords("press N to send"), "\(driver.text)")
     var tabbed: ScreenDriver = driver
     tabbed.press(.tab)
     #expect(tabbed.model.isPromptOpen)
@@ -213,7 +216,9 @@ import Testing
       ("7;8", false), ("15;default", false), ("", false), ("x", false), (nil, false),
       ("0;99", false),
     ] as [(String?, Bool)])
-  func `a light or dark theme is chosen from the COLORFGBG variable`(colours: String?, isLight: Bool) {
-    #expect(Themes.fitting(colours) == (isLight ? Themes.light : Themes.dark))
+  func `a light or dark theme is chosen from the COLORFGBG variable`(
+    colours: String?, isLight: Bool
+  ) {
+    #expect(Themes.matching(colours) == (isLight ? Themes.light : Themes.dark))
   }
 }

@@ -12,13 +12,14 @@ import Testing
       let luminances: [Double] = [index, background].map { RGB(paletteIndex: $0).luminance + 0.05 }
       return max(luminances[0] / luminances[1], luminances[1] / luminances[0])
     }
-    for (meaning, role) in Role.named {
-      let ink: TextAttributes = theme.attributes(for: Style(role), depth: .sixteen)
-      guard case .index(let index) = ink.foreground else { continue }
+    for (roleName, role) in Role.named {
+      let attributes: TextAttributes = theme.attributes(for: Style(role), depth: .sixteen)
+      guard case .index(let index) = attributes.foreground else { continue }
       // xterm draws bold text in the bright variant of its colour, and any role may be drawn bold.
-      let shown: UInt8 = ink.emphasis.contains(.bold) ? index + 8 : index
-      #expect(contrast(shown) >= 4.5, "\(name): \(meaning) has \(contrast(shown))")
-      #expect(contrast(index + 8) >= 3, "\(name): bold \(meaning) has \(contrast(index + 8))")
+      let effectiveIndex: UInt8 = attributes.emphasis.contains(.bold) ? index + 8 : index
+      #expect(
+        contrast(effectiveIndex) >= 4.5, "\(name): \(roleName) has \(contrast(effectiveIndex))")
+      #expect(contrast(index + 8) >= 3, "\(name): bold \(roleName) has \(contrast(index + 8))")
     }
   }
 }

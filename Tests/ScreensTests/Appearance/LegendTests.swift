@@ -8,7 +8,7 @@ import Testing
 /// Checks that the legend explains every symbol that any tab draws.
 @Suite struct LegendTests {
   /// Command sequences that together produce every status of a vote, message or replica.
-  static let stories: [[String]] = [
+  static let scenarios: [[String]] = [
     [], ["step 9"], ["crash R0", "run until alice/1 accepted", "run 40ms"],
     ["misbehave R1 wrong-digest", "step 12"],
     [
@@ -23,29 +23,30 @@ import Testing
     ["rule one-vote off", "step 1", "misbehave R0 by-hand", "alter #? n 2", "step 9"],
   ]
 
-  @Test(arguments: 0..<stories.count)
+  @Test(arguments: 0..<scenarios.count)
   func `every symbol that a tab draws is in the legend`(_ index: Int) throws {
     var driver = try ScreenDriver()
-    for line in Self.stories[index] {
+    for line in Self.scenarios[index] {
       // Replace the placeholder `#?` with the ID of the newest message in flight.
       let newest = driver.model.world.inFlight.map(\.id).max() ?? 0
       driver.command(line.replacing("#?", with: "#\(newest)"))
       #expect(driver.model.overlay == nil, "\(line): \(driver.text)")
     }
-    let known = Self.known(driver.model)
+    let explainedSymbols = Self.legendSymbols(driver.model)
     for size in [Size(columns: 64, rows: 20), Size(columns: 160, rows: 45)] {
       _ = driver.model.update(.resize(size))
-      for page in Tab.allCases {
+      for tab in Tab.allCases {
         for keys: [Key] in [
           [], [.character("z")], [.character("+")], [.character("/")], [.up, .up],
         ] {
-          var shown = driver
-          shown.press(.character(page.letter))
-          for key in keys { shown.press(key) }
-          for scalar in draw(shown.model, size).text.unicodeScalars where Self.isMark(scalar) {
+          var tabDriver = driver
+          tabDriver.press(.character(tab.letter))
+          for key in keys { tabDriver.press(key) }
+          for scalar in draw(tabDriver.model, size).text.unicodeScalars
+          where Self.needsLegendEntry(scalar) {
             #expect(
-              known.contains(scalar),
-              "\(scalar) on \(page) at \(size.columns)x\(size.rows) after \(keys)")
+              explainedSymbols.contains(scalar),
+              "\(scalar) on \(tab) at \(size.columns)x\(size.rows) after \(keys)")
           }
         }
       }
@@ -59,13 +60,13 @@ import Testing
     for chapter in LegendDrawing(scene: try ScreenDriver().scene).legend
     where !chapter.title.hasPrefix("Letters") {
       let marks = chapter.lines.map(\.mark.text)
-      let twice = marks.filter { mark in marks.count { $0 == mark } > 1 }
-      #expect(twice.isEmpty, "\(chapter.title): \(twice)")
+      let duplicates = marks.filter { mark in marks.count { $0 == mark } > 1 }
+      #expect(duplicates.isEmpty, "\(chapter.title): \(duplicates)")
     }
   }
 
   /// Returns every symbol that the legend explains.
-  static func known(_ model: Model) -> Set<Unicode.Scalar> {
+  static func legendSymbols(_ model: Model) -> Set<Unicode.Scalar> {
     Set(
       LegendDrawing(scene: Scene(model)).legend.flatMap {
         $0.lines.flatMap { $0.mark.text.unicodeScalars }
@@ -74,7 +75,7 @@ import Testing
 
   /// Returns whether a character needs a legend entry; ASCII, letters, arrows and line-drawing
   /// characters do not.
-  static func isMark(_ scalar: Unicode.Scalar) -> Bool {
+  static func needsLegendEntry(_ scalar: Unicode.Scalar) -> Bool {
     switch scalar.value {
     case ..<0x80, 0x2190...0x2193, 0x2500...0x257F, Braille.block: false
     default: !scalar.properties.isAlphabetic

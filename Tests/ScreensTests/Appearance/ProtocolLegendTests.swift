@@ -5,12 +5,14 @@ import Testing
 
 @Suite struct `The legend in each protocol` {
   @Test(arguments: ReplicationProtocol.allCases)
-  func `the legend explains exactly the message types of the current protocol`(_ known: ReplicationProtocol) throws {
-    let driver: ScreenDriver = try ScreenDriver("protocol=\(known.rawValue)")
-    let entries: [[Substring]] = LegendDrawing(scene: driver.scene).kindLetters.map {
+  func `the legend explains exactly the message types of the current protocol`(
+    _ replicationProtocol: ReplicationProtocol
+  ) throws {
+    let driver: ScreenDriver = try ScreenDriver("protocol=\(replicationProtocol.rawValue)")
+    let entries: [[Substring]] = LegendDrawing(scene: driver.scene).messageKindEntries.map {
       $0.meaning.split(separator: ":", maxSplits: 1)
     }
-    let kinds: [Message.Kind] = Message.Kind.all(in: known)
+    let kinds: [Message.Kind] = Message.Kind.all(in: replicationProtocol)
     #expect(entries.map { String($0[0]) } == kinds.map(\.rawValue))
     #expect(entries.allSatisfy { $0.count == 2 && $0[1].count > 15 })
     let filtered: [Message.Kind] = Message.Kind.allCases.filter {
@@ -23,7 +25,9 @@ import Testing
     ("vr", "PREPARE: the primary assigns a sequence number"),
     ("paxos", "PREPARE: a candidate requests promises"),
   ])
-  func `the VR and Multi-Paxos legends contain no PBFT terms`(_ name: String, _ prepare: String) throws {
+  func `the VR and Multi-Paxos legends contain no PBFT terms`(_ name: String, _ prepare: String)
+    throws
+  {
     let text: String = try LegendDrawing(scene: ScreenDriver("protocol=\(name)").scene).legend
       .flatMap(\.lines)
       .map(\.meaning).joined(separator: "\n")

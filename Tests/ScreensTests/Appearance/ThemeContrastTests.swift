@@ -7,37 +7,39 @@ import Testing
   @Test(arguments: ["dark", "light", "high-contrast"])
   func `every text style has enough contrast in 256-colour mode`(_ name: String) throws {
     let theme = try #require(Themes.named(name))
-    for (meaning, role) in Role.named where role != .frame {
-      let ink = theme.attributes(for: Style(role), depth: .indexed256)
-      guard case .index(let text) = ink.foreground, case .index(let paper) = ink.background else {
-        Issue.record("\(name): \(meaning) has no fixed colours")
+    for (roleName, role) in Role.named where role != .frame {
+      let attributes = theme.attributes(for: Style(role), depth: .indexed256)
+      guard case .index(let foreground) = attributes.foreground,
+        case .index(let background) = attributes.background
+      else {
+        Issue.record("\(name): \(roleName) has no fixed colours")
         continue
       }
-      #expect(text >= 16 && paper >= 16)
-      let ratio = contrast(RGB(paletteIndex: text), RGB(paletteIndex: paper))
-      #expect(ratio >= (name == "high-contrast" ? 7 : 4.5), "\(name): \(meaning) has \(ratio)")
+      #expect(foreground >= 16 && background >= 16)
+      let ratio = contrast(RGB(paletteIndex: foreground), RGB(paletteIndex: background))
+      #expect(ratio >= (name == "high-contrast" ? 7 : 4.5), "\(name): \(roleName) has \(ratio)")
     }
   }
 
   @Test func `the no-colour mode and the mono theme use the terminal's default colours`() throws {
     for theme in Themes.all {
       for (_, role) in Role.named {
-        let ink = theme.attributes(for: Style(role), depth: .none)
-        #expect(ink.foreground == .standard && ink.background == .standard)
+        let attributes = theme.attributes(for: Style(role), depth: .none)
+        #expect(attributes.foreground == .standard && attributes.background == .standard)
       }
     }
-    let ink = Themes.mono.attributes(for: Style(.fault), depth: .indexed256)
-    #expect(ink.foreground == .standard && ink.emphasis == .bold)
+    let attributes = Themes.mono.attributes(for: Style(.fault), depth: .indexed256)
+    #expect(attributes.foreground == .standard && attributes.emphasis == .bold)
   }
 
   @Test func `the t key cycles through all themes`() throws {
     var driver = try ScreenDriver()
-    var seen: [String] = []
+    var themeNames: [String] = []
     for _ in Themes.all {
-      seen.append(driver.model.preferences.theme.name)
+      themeNames.append(driver.model.preferences.theme.name)
       driver.press(.character("t"))
     }
-    #expect(seen == ["dark", "light", "high-contrast", "mono"])
+    #expect(themeNames == ["dark", "light", "high-contrast", "mono"])
     #expect(driver.model.preferences.theme.name == "dark")
   }
 
@@ -45,14 +47,17 @@ import Testing
   func `phase colours and digest colours stay distinct under colour blindness`(_ name: String)
     throws
   {
-    for (roles, least) in [(Self.phases, 15.0), (Self.digests, 20)] {
-      for sight in ColourVision.allCases {
-        let seen = try roles.map { ($0.name, Lab(try fixedColour($0.role, name), as: sight)) }
-        for (place, one) in seen.enumerated() {
-          for other in seen[(place + 1)...] {
-            let distance = one.1.distance(to: other.1)
+    for (roles, minimumDistance) in [(Self.phases, 15.0), (Self.digests, 20)] {
+      for vision in ColourVision.allCases {
+        let perceivedColours = try roles.map {
+          ($0.name, Lab(try fixedColour($0.role, name), as: vision))
+        }
+        for (index, first) in perceivedColours.enumerated() {
+          for second in perceivedColours[(index + 1)...] {
+            let distance = first.1.distance(to: second.1)
             #expect(
-              distance >= least, "\(name), \(sight): \(one.0) and \(other.0) are \(distance) apart")
+              distance >= minimumDistance,
+              "\(name), \(vision): \(first.0) and \(second.0) are \(distance) apart")
           }
         }
       }
@@ -65,7 +70,7 @@ import Testing
     let theme = try #require(Themes.named(name))
     guard case .index(let index) = theme.attributes(for: Style(role), depth: .indexed256).foreground
     else {
-      throw Missing(what: "\(name): role \(role.rawValue) has no fixed colour")
+      throw MissingColourError(message: "\(name): role \(role.rawValue) has no fixed colour")
     }
     return RGB(paletteIndex: index)
   }
@@ -79,27 +84,29 @@ import Testing
       (Lab(60.2574, -34.0099, 36.2677), Lab(60.4626, -34.1751, 39.4387), 1.2644),
       (Lab(2.0776, 0.0795, -1.1350), Lab(0.9033, -0.0636, -0.5514), 0.9082),
     ]
-    for (one, other, distance) in pairs {
-      #expect(abs(one.distance(to: other) - distance) < 0.0001)
-      #expect(abs(other.distance(to: one) - distance) < 0.0001)
+    for (first, second, distance) in pairs {
+      #expect(abs(first.distance(to: second) - distance) < 0.0001)
+      #expect(abs(second.distance(to: first) - distance) < 0.0001)
     }
     #expect(Self.digests.count == 4)
     let (red, green) = (RGB(paletteIndex: 167), RGB(paletteIndex: 136))
-    func apart(_ sight: ColourVision) -> Double {
-      Lab(red, as: sight).distance(to: Lab(green, as: sight))
+    func redGreenDistance(_ vision: ColourVision) -> Double {
+      Lab(red, as: vision).distance(to: Lab(green, as: vision))
     }
-    #expect(apart(.normal) > 25 && apart(.deuteranope) < apart(.normal) / 2)
+    #expect(
+      redGreenDistance(.normal) > 25
+        && redGreenDistance(.deuteranope) < redGreenDistance(.normal) / 2)
   }
 
   @Test
   func `16-colour mode uses only the eight basic colours and keeps phases distinct`() {
     for theme in Themes.all {
-      for (meaning, role) in Role.named {
-        let ink = theme.attributes(for: Style(role), depth: .sixteen)
+      for (roleName, role) in Role.named {
+        let attributes = theme.attributes(for: Style(role), depth: .sixteen)
         // Keep the user's background, and avoid colours above 7, which some terminals lack.
-        #expect(ink.background == .standard, "\(theme.name): \(meaning)")
-        if case .index(let index) = ink.foreground {
-          #expect(index < 8, "\(theme.name): \(meaning)")
+        #expect(attributes.background == .standard, "\(theme.name): \(roleName)")
+        if case .index(let index) = attributes.foreground {
+          #expect(index < 8, "\(theme.name): \(roleName)")
         }
       }
       let phases = Self.phases.map { theme.attributes(for: Style($0.role), depth: .sixteen) }
@@ -110,7 +117,7 @@ import Testing
   @Test func `important text styles differ from plain text even without colour`() {
     for theme in Themes.all {
       let plain = theme.attributes(for: .plain, depth: .none)
-      for role: Role in [.alarm, .fault, .focus, .key, .header, .notice] {
+      for role: Role in [.alert, .fault, .focus, .key, .header, .notice] {
         #expect(theme.attributes(for: Style(role), depth: .none) != plain)
       }
     }
@@ -128,10 +135,10 @@ import Testing
 
   private static let digests = Role.named.filter { $0.name.hasPrefix("digest-") }
 
-  private struct Missing: Error { let what: String }
+  private struct MissingColourError: Error { let message: String }
 
-  private func contrast(_ one: RGB, _ other: RGB) -> Double {
-    let (a, b) = (one.luminance, other.luminance)
+  private func contrast(_ first: RGB, _ second: RGB) -> Double {
+    let (a, b) = (first.luminance, second.luminance)
     return (max(a, b) + 0.05) / (min(a, b) + 0.05)
   }
 }

@@ -33,15 +33,15 @@ import Testing
   @Test func `the command palette lists every key action of the Cluster tab`() throws {
     var driver = try ScreenDriver()
     driver.type(":")
-    let onPages = Tab.allCases.filter { $0 != .cluster }.map(KeyBinding.Group.tab)
+    let otherTabGroups = Tab.allCases.filter { $0 != .cluster }.map(KeyBinding.Group.tab)
     let offered = KeyTable.table.filter {
-      $0.action != .palette && $0.action != .close && !onPages.contains($0.group)
+      $0.action != .palette && $0.action != .close && !otherTabGroups.contains($0.group)
     }
     for entry in offered {
       driver.press(.down)
       for (columns, rows) in PictureTests.sizes {
         #expect(
-          driver.picture(columns, rows).text.contains("┃►\(entry.hint)"),
+          driver.render(columns, rows).text.contains("┃►\(entry.hint)"),
           "\(entry.hint) at \(columns)x\(rows)")
       }
     }
@@ -65,7 +65,7 @@ import Testing
     var driver = try ScreenDriver()
     driver.press(.character("n"), .character("n"))
     for _ in 0..<60 {
-      let text = driver.picture(160, 45).text
+      let text = driver.render(160, 45).text
       let lines = text.split(separator: "\n").filter {
         $0.contains(" next ") || $0.contains(" why ")
       }

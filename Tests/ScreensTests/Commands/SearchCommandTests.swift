@@ -10,16 +10,19 @@ import Testing
 @testable import Screens
 
 @Suite struct `The search and needed commands` {
-  private func names(_ driver: ScreenDriver) -> [String] {
+  private func branchNames(_ driver: ScreenDriver) -> [String] {
     driver.model.history.branches.map(\.name)
   }
 
   @Test func `the F key finds an attack, adds it as a branch and explains it`() throws {
     var driver = try ScreenDriver("", "rule committed off", "break R1 view 1")
     driver.press(.character("F"))
-    #expect(names(driver) == ["main", "attack"] && driver.model.history.branches[1].fork == 2)
+    #expect(
+      branchNames(driver) == ["main", "attack"] && driver.model.history.branches[1].fork == 2)
     #expect(driver.model.world.holds(.violated(.agreement)) && driver.model.tab == .diagram)
-    #expect(driver.text.told("found `violated agreement` in") && driver.text.told("1. "))
+    #expect(
+      driver.text.containsWords("found `violated agreement` in") && driver.text.containsWords("1. ")
+    )
     guard let lines = driver.model.shown(TextWindow.self)?.lines else {
       throw CommandError("no window")
     }
@@ -35,14 +38,16 @@ import Testing
     #expect(notes.count > 2 && notes.joined(separator: " ") == sentences.joined(separator: " "))
   }
 
-  @Test func `a search from an earlier step keeps later steps; repeating it adds no branch`() throws {
+  @Test func `a search from an earlier step keeps later steps; repeating it adds no branch`() throws
+  {
     var driver = try ScreenDriver("without=committed", "run 100ms", "crash R3", "run 2s")
     let end = driver.model.history.end
     for _ in 0..<2 {
       driver.command("goto 1 of main")
       driver.command("search")
       driver.press(.escape)
-      #expect(names(driver) == ["main", "attack"] && driver.model.history.branches[0].end == end)
+      #expect(
+        branchNames(driver) == ["main", "attack"] && driver.model.history.branches[0].end == end)
       #expect(driver.model.world.holds(.violated(.agreement)))
     }
     driver.command("undo")
@@ -54,9 +59,9 @@ import Testing
     var driver = try ScreenDriver(settings, "run 3s")
     driver.command("search violated agreement byzantine 2")
     let history = driver.model.history
-    let page = Scenario(configuration: history.world.configuration, lines: [])
+    let scenario = Scenario(configuration: history.world.configuration, lines: [])
     var reader = SessionReader(
-      SessionWriter.file(page, history, reached: [], program: "test"), limit: 10_000, upTo: nil)
+      SessionWriter.file(scenario, history, reached: [], program: "test"), limit: 10_000, upTo: nil)
     while !(try reader.proceed(for: 1_000)) {}
     let loaded = reader.loaded.history
     #expect(reader.loaded.report.matches && loaded.branches.map(\.name) == ["main", "attack"])
@@ -67,23 +72,24 @@ import Testing
     var driver = try ScreenDriver("")
     driver.command("search --plans 300")
     #expect(driver.model.notice?.text.hasPrefix("none among 300 plans") == true)
-    #expect(names(driver) == ["main"] && driver.model.history.end == 1)
+    #expect(branchNames(driver) == ["main"] && driver.model.history.end == 1)
   }
 
   @Test func `a search shows its progress until its time limit expires`() throws {
     var driver = try ScreenDriver("")
     driver.model.pending.runsWorkInSlices = true
     driver.command("search --seconds 1")
-    driver.goOn(milliseconds: 50)
+    driver.runPendingWork(milliseconds: 50)
     #expect(driver.text.contains(#/searching: \d+ plans tried, 0 of 1 s; Esc stops/#))
-    driver.finish()
+    driver.finishPendingWork()
     #expect(
       driver.model.notice?.text.hasPrefix("none among") == true
         && driver.model.pending.progress == nil)
   }
 
   @Test(arguments: ["search", "needed R3 crashed"])
-  func `cancelling a search with Esc at any point leaves the history unchanged`(line: String) throws {
+  func `cancelling a search with Esc at any point leaves the history unchanged`(line: String) throws
+  {
     var driver = try ScreenDriver("without=committed", "delay R0>R1 1ms", "run 1s", "crash R3")
     let before = driver.model.history
     driver.model.pending.runsWorkInSlices = true
@@ -95,10 +101,10 @@ import Testing
       #expect(!stopped.model.isWorking && stopped.shows("nothing has changed"))
       #expect(
         stopped.model.history.stepCount == before.stepCount && stopped.model.world == before.world)
-      driver.goOn(milliseconds: line == "search" ? 30 : 1)
+      driver.runPendingWork(milliseconds: line == "search" ? 30 : 1)
       slices += 1
     }
-    #expect(slices > 3 && names(driver).count == 2)
+    #expect(slices > 3 && branchNames(driver).count == 2)
   }
 
   @Test(arguments: [
@@ -111,10 +117,12 @@ import Testing
     ("search view 2 --depth 3", "expected an option"), ("search --moves", "a number after --moves"),
     ("needed view 1", "does not become true on this branch"),
   ])
-  func `an invalid search or needed command shows an error and starts no work`(line: String, sentence: String) throws {
+  func `an invalid search or needed command shows an error and starts no work`(
+    line: String, sentence: String
+  ) throws {
     var driver = try ScreenDriver("")
     driver.command(line)
-    #expect(driver.picture(200, 30).text.told(sentence), "\(driver.text)")
+    #expect(driver.render(200, 30).text.containsWords(sentence), "\(driver.text)")
     #expect(!driver.model.isWorking && driver.model.history.stepCount == 1)
   }
 
@@ -128,7 +136,9 @@ import Testing
     ("search alice/1 accepted seed", "search alice/1 accepted seed"),
     ("needed", "needed violated agreement"),
   ])
-  func `search commands parse to a canonical form with options after the condition`(line: String, canonical: String) throws {
+  func `search commands parse to a canonical form with options after the condition`(
+    line: String, canonical: String
+  ) throws {
     let command = try PromptCommand(parsing: line, in: Vocabulary())
     #expect(
       try command.text == canonical
@@ -140,24 +150,25 @@ import Testing
       "", "run 10ms", "run 10ms", "crash R0", "run 1s", "delay R1>R2 5ms", "run 5s")
     driver.command("needed view 1")
     #expect(
-      driver.text.told("needs 1 of the 2 faults")
+      driver.text.containsWords("needs 1 of the 2 faults")
         && driver.text.contains(#/Needed:.*\n.*step 4: crash R0.*\n.*Not needed:/#))
     let history = driver.model.history
     let fork = try #require(history.branches.last?.fork)
-    #expect(names(driver) == ["main", "needed"] && history.world.networkFaults.isEmpty)
+    #expect(branchNames(driver) == ["main", "needed"] && history.world.networkFaults.isEmpty)
     #expect(
       history.recordedActions(of: 0, after: fork, upTo: fork + 1) == [
         .command(try Command(parsing: "delay R1>R2 5ms", in: Vocabulary()))
       ])
     driver.press(.escape)
     driver.command("needed view 1")
-    #expect(driver.text.told("needs the only fault") && names(driver).count == 2)
+    #expect(driver.text.containsWords("needs the only fault") && branchNames(driver).count == 2)
   }
 
   @Test func `the needed command only rewinds if unnecessary faults came after the goal`() throws {
     var driver = try ScreenDriver("", "crash R3", "run 1s", "crash R2")
     driver.command("needed R3 crashed")
-    #expect(driver.text.told("step 2 of the branch main") && names(driver) == ["main"])
+    #expect(
+      driver.text.containsWords("step 2 of the branch main") && branchNames(driver) == ["main"])
   }
 
   @Test func `lines pasted after a search command run once the search finishes`() throws {
@@ -165,7 +176,7 @@ import Testing
     driver.model.pending.runsWorkInSlices = true
     driver.type(":")
     _ = driver.model.update(.paste("search R1 view 1\ncrash R1\n"))
-    driver.finish()
+    driver.finishPendingWork()
     #expect(
       driver.model.world.isCrashed(ReplicaID(1))
         && driver.model.world.viewStatus(of: ReplicaID(1))?.view == View(1))
@@ -179,7 +190,8 @@ import Testing
       driver.command(line)
       driver.press(.character("F"))
       #expect(
-        driver.text.told("not available until the exercise is solved") && names(driver).count == 1)
+        driver.text.containsWords("not available until the exercise is solved")
+          && branchNames(driver).count == 1)
     }
   }
 
@@ -194,10 +206,10 @@ import Testing
         if case .command = $0 { true } else { false }
       }
     }
-    let found = commands()
+    let attackCommands = commands()
     driver.press(.character(" "))
     #expect(driver.model.notice?.text.contains("your changes") != true)
     driver.press(.character(" "), times: 7)
-    #expect(commands() == found && driver.model.world.holds(.violated(.agreement)))
+    #expect(commands() == attackCommands && driver.model.world.holds(.violated(.agreement)))
   }
 }

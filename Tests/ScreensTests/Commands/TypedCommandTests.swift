@@ -12,26 +12,30 @@ import Testing
     ("crash 1 and 2", "crash R1; crash R2"), ("set theme=light", "theme light"),
     ("send 3 requests", "request alice append x a (3 times)"), ("tab ladder", "show ladder"),
   ])
-  func `an alternative wording is echoed and run as its canonical command`(line: String, echo: String) throws {
-    var (driver, strict) = (try ScreenDriver(), try ScreenDriver())
+  func `an alternative wording is echoed and run as its canonical command`(
+    line: String, echo: String
+  ) throws {
+    var (driver, canonicalDriver) = (try ScreenDriver(), try ScreenDriver())
     driver.command(line)
     #expect(driver.model.overlay == nil && driver.model.notice?.text == echo && driver.shows(echo))
     let canonical = echo.replacing(" (3 times)", with: "")
     for _ in 0..<(canonical == echo ? 1 : 3) {
-      for command in canonical.split(separator: "; ") { strict.command(String(command)) }
+      for command in canonical.split(separator: "; ") { canonicalDriver.command(String(command)) }
     }
-    #expect(driver.model.history.step == strict.model.history.step)
-    #expect(driver.model.world.description == strict.model.world.description)
+    #expect(driver.model.history.step == canonicalDriver.model.history.step)
+    #expect(driver.model.world.description == canonicalDriver.model.world.description)
     #expect(
-      driver.model.tab == strict.model.tab
-        && driver.model.preferences.theme.name == strict.model.preferences.theme.name)
+      driver.model.tab == canonicalDriver.model.tab
+        && driver.model.preferences.theme.name == canonicalDriver.model.preferences.theme.name)
   }
 
   @Test(arguments: [("status", "`where`"), ("view change", "`force view change`")])
-  func `an ambiguous word at the prompt also suggests its other command`(line: String, other: String) throws {
+  func `an ambiguous word at the prompt also suggests its other command`(
+    line: String, alternative: String
+  ) throws {
     var driver = try ScreenDriver()
     driver.command(line)
-    #expect(driver.shows(other))
+    #expect(driver.shows(alternative))
   }
 
   @Test func `the run command starts playback even during the tour`() throws {
@@ -42,19 +46,21 @@ import Testing
   }
 
   @Test func `plain mode echoes the canonical form of an alternative wording`() throws {
-    var talk = `The linear mode`.Conversation(try ScreenDriver())
+    var conversation = `Plain mode`.Conversation(try ScreenDriver())
     for (line, echo) in [
       ("kill primary", "crash R0"), ("state 1", "state R1"), ("tab 2", "show network"),
       ("crash 1 2", "crash R1; crash R2"), ("heal R0", "restart R0"),
     ] {
-      let told = talk.hear(line).told
-      #expect(told.first == "read as: \(echo)" && told.count > 1, "\(told)")
+      let output = conversation.enter(line).output
+      #expect(output.first == "read as: \(echo)" && output.count > 1, "\(output)")
     }
-    let world = talk.driver.model.world
+    let world = conversation.driver.model.world
     #expect(world.machines.filter(world.isCrashed) == [ReplicaID(1), ReplicaID(2)])
-    #expect(talk.hear("R3 crashed").told == ["no: R3 crashed"])
-    #expect(talk.hear("expect not R1 tentative 1").told.joined().contains("it needs tentative=on"))
-    #expect(talk.hear(":q!").response == .quit)
+    #expect(conversation.enter("R3 crashed").output == ["no: R3 crashed"])
+    #expect(
+      conversation.enter("expect not R1 tentative 1").output.joined().contains(
+        "it needs tentative=on"))
+    #expect(conversation.enter(":q!").response == .quit)
   }
 
   @Test func `a command for several replicas changes nothing if one part fails`() throws {
@@ -110,28 +116,32 @@ import Testing
       driver.command("pace \(word)")
       #expect(driver.model.preferences.speed == speed)
     }
-    for page in Tab.allCases.dropFirst().dropLast() {
+    for tab in Tab.allCases.dropFirst().dropLast() {
       driver.command("next tab")
-      #expect(driver.model.tab == page)
+      #expect(driver.model.tab == tab)
     }
   }
 
   @Test(arguments: [
     ("q", UpdateEffect.quit), (":q!", .quit), ("exit", .quit),
     ("save lecture", .save("lecture.pbft")),
-    ("lesson 6", .open("6")), ("screenshot", .picture),
+    ("lesson 6", .open("6")), ("screenshot", .screenshot),
   ])
-  func `quit, save, lesson and screenshot commands return the matching effect`(line: String, response: UpdateEffect) throws {
+  func `quit, save, lesson and screenshot commands return the matching effect`(
+    line: String, effect: UpdateEffect
+  ) throws {
     var driver = try ScreenDriver()
     driver.type(":" + line)
-    #expect(driver.press(.enter) == response)
+    #expect(driver.press(.enter) == effect)
   }
 
-  @Test(arguments: [true, false]) func `the wq command quits only if the session is autosaved`(isKept: Bool) throws {
+  @Test(arguments: [true, false]) func `the wq command quits only if the session is autosaved`(
+    isAutosaved: Bool
+  ) throws {
     var driver = try ScreenDriver()
-    driver.model.library.isAutosaved = isKept
+    driver.model.library.isAutosaved = isAutosaved
     driver.type(":wq")
-    #expect((driver.press(.enter) == .quit) == isKept)
+    #expect((driver.press(.enter) == .quit) == isAutosaved)
   }
 
   @Test func `the info command does not reveal the answer to an open quiz question`() throws {
@@ -148,11 +158,13 @@ import Testing
   @Test func `the reset command restarts the cluster when no exercise is open`() throws {
     var driver = try ScreenDriver()
     driver.type(":reset")
-    #expect(driver.press(.enter) == .begin(driver.model.world.configuration))
+    #expect(driver.press(.enter) == .startCluster(driver.model.world.configuration))
   }
 
   @Test(arguments: ["kill primary", "crash 1 and 2", "force view change", "heal all"])
-  func `alternative wordings cannot bypass an exercise's list of allowed commands`(line: String) throws {
+  func `alternative wordings cannot bypass an exercise's list of allowed commands`(line: String)
+    throws
+  {
     let scenario = try Scenario(
       parsing: """
         partition R0 R1 | R2 R3 alice
@@ -173,7 +185,9 @@ import Testing
     ("undo", "syntax: back [COUNT]"), ("theme", "example: theme light"), ("scrub", "key: >"),
     ("commands", "Network: delay, jitter"), ("crsh", "try `help crash`"),
   ])
-  func `the help command covers commands, synonyms, key actions and typos`(topic: String, text: String) throws {
+  func `the help command covers commands, synonyms, key actions and typos`(
+    topic: String, text: String
+  ) throws {
     var driver = try ScreenDriver()
     driver.command("help \(topic)")
     #expect(driver.shows(text), "\(driver.text)")

@@ -7,7 +7,7 @@ import Testing
 @testable import Screens
 
 @Suite struct `Message and timer animation` {
-  private func running() throws -> ScreenDriver {
+  private func runningDriver() throws -> ScreenDriver {
     var driver = try GoldenState.request.driver()
     driver.press(.home, .character("L"), .right)
     driver.press(.step, times: 3)
@@ -16,42 +16,42 @@ import Testing
   }
 
   /// Returns the x positions of the moving message markers on the Ladder tab, keyed by screen row.
-  private func travellers(_ driver: ScreenDriver) -> [Int: [Int]] {
-    var still = driver
-    still.model.preferences.hasMotion = false
-    let (moving, resting) = (driver.picture(160, 45), still.picture(160, 45))
-    var places: [Int: [Int]] = [:]
+  private func markerPositions(_ driver: ScreenDriver) -> [Int: [Int]] {
+    var unanimated = driver
+    unanimated.model.preferences.hasMotion = false
+    let (moving, resting) = (driver.render(160, 45), unanimated.render(160, 45))
+    var positions: [Int: [Int]] = [:]
     for y in 0..<45 {
       for x in 0..<160 where y > 0 && moving[x, y] != resting[x, y] {
         #expect(moving[x, y].glyph == "•")
-        places[y, default: []].append(x)
+        positions[y, default: []].append(x)
       }
     }
-    return places
+    return positions
   }
 
   /// Computes where the in-flight messages' markers should be at the animated time.
-  private func expected(_ driver: ScreenDriver) throws -> [Int: Set<Int>] {
-    let scene = Scene(driver.model.shown(at: Size(columns: 160, rows: 45)))
+  private func expectedPositions(_ driver: ScreenDriver) throws -> [Int: Set<Int>] {
+    let scene = Scene(driver.model.resized(to: Size(columns: 160, rows: 45)))
     let now = try #require(driver.model.shownInstant)
-    let places = LadderLayout(BodyLayout(scene).rest, hasHeading: false)
-    let sheet = driver.model.ladderDrawing.visibleSequenceDiagram(places.rows.rows)
-    let lanes = driver.model.ladderDrawing.ladderLanes(places.rows, sheet.diagramRows)
+    let layout = LadderLayout(BodyLayout(scene).tabContent, hasHeading: false)
+    let diagram = driver.model.ladderDrawing.visibleSequenceDiagram(layout.rows.rows)
+    let lanes = driver.model.ladderDrawing.ladderLanes(layout.rows, diagram.diagramRows)
     var expected: [Int: Set<Int>] = [:]
-    for (row, diagramRow) in sheet.diagramRows.enumerated() {
+    for (row, diagramRow) in diagram.diagramRows.enumerated() {
       for copy in diagramRow.copies {
         guard let envelope = scene.inFlight.first(where: { $0.id == copy.id }),
           let due = envelope.due, let from = lanes.lane(of: envelope.from),
           let to = lanes.lane(of: envelope.to)
         else { continue }
-        let share =
+        let fraction =
           Double(now.microseconds - envelope.sent.microseconds)
           / Double(due.microseconds - envelope.sent.microseconds)
         let x =
-          lanes.x(from) + Int((Double(lanes.x(to) - lanes.x(from)) * share).rounded(.towardZero))
-        #expect((0...1).contains(share))
+          lanes.x(from) + Int((Double(lanes.x(to) - lanes.x(from)) * fraction).rounded(.towardZero))
+        #expect((0...1).contains(fraction))
         if x != lanes.x(from), x != lanes.x(to) {
-          expected[places.rows.y + row, default: []].insert(x)
+          expected[layout.rows.y + row, default: []].insert(x)
         }
       }
     }
@@ -62,37 +62,37 @@ import Testing
   func `animation moves message markers from sender to recipient, and nothing else`()
     throws
   {
-    var driver = try running()
-    var seen: Set<[Int: [Int]]> = []
+    var driver = try runningDriver()
+    var distinctFrames: Set<[Int: [Int]]> = []
     for _ in 0..<40 {
       if driver.model.shownInstant != nil {
-        let travellers = travellers(driver)
-        #expect(travellers.mapValues { Set($0) } == (try expected(driver)))
-        seen.insert(travellers)
+        let positions = markerPositions(driver)
+        #expect(positions.mapValues { Set($0) } == (try expectedPositions(driver)))
+        distinctFrames.insert(positions)
       }
 
       _ = driver.model.update(.tick)
     }
     // Most of the 40 frames must differ, which shows that the markers keep moving.
-    #expect(seen.count > 25)
+    #expect(distinctFrames.count > 25)
   }
 
   @Test func `an animated message never moves backwards or past the next event`() throws {
-    var driver = try running()
-    var last: [Int: Int] = [:]
+    var driver = try runningDriver()
+    var lastElapsedByID: [Int: Int] = [:]
     for _ in 0..<40 {
       let now = driver.model.shownInstant ?? driver.model.world.now
       #expect(now >= driver.model.world.now)
       if let next = driver.model.playback.motion?.end { #expect(now <= next) }
       for envelope in driver.model.world.inFlight {
-        let gone = now.microseconds - envelope.sent.microseconds
-        #expect(gone >= last[envelope.id] ?? 0)
-        last[envelope.id] = gone
+        let elapsed = now.microseconds - envelope.sent.microseconds
+        #expect(elapsed >= lastElapsedByID[envelope.id] ?? 0)
+        lastElapsedByID[envelope.id] = elapsed
       }
       _ = driver.model.update(.tick)
       guard driver.model.playback.direction != nil else { break }
     }
-    #expect(last.count > 5)
+    #expect(lastElapsedByID.count > 5)
   }
 
   @Test(arguments: Speed.allCases)
@@ -122,17 +122,18 @@ import Testing
   }
 
   @Test func `a manual step animates briefly and never delays the next key`() throws {
-    var (driver, still) = (try ScreenDriver("", "step 1"), try ScreenDriver("", "step 1"))
+    var (driver, unanimated) = (try ScreenDriver("", "step 1"), try ScreenDriver("", "step 1"))
     driver.model.preferences.hasMotion = true
     for key in [Key.character("N"), .right, .right, .right, .left] {
       driver.press(key)
-      still.press(key)
+      unanimated.press(key)
       #expect(
-        driver.model.history.step == still.model.history.step && still.model.tickInterval == nil)
+        driver.model.history.step == unanimated.model.history.step
+          && unanimated.model.tickInterval == nil)
     }
-    #expect(driver.text != still.text)
+    #expect(driver.text != unanimated.text)
     #expect(driver.seconds { _ in false } < 0.25)
-    #expect(driver.text == still.text)
+    #expect(driver.text == unanimated.text)
   }
 
   @Test func `timer bars shrink steadily while playback passes an idle period`() throws {

@@ -6,23 +6,23 @@ import Testing
 
 @Suite struct `Highlighting the changes of the last step` {
   @Test func `a received vote is highlighted only by its coloured log line`() throws {
-    let picture = try GoldenState.request.driver().picture(80, 24)
-    #expect(picture.panes(4).map(picture.newLogLines) == [["← PREPARE A R1"], [], [], []])
-    #expect(picture.marks.isEmpty)
+    let screen = try GoldenState.request.driver().render(80, 24)
+    #expect(screen.panes(4).map(screen.newLogLines) == [["← PREPARE A R1"], [], [], []])
+    #expect(screen.marks.isEmpty)
   }
 
   @Test
   func `nothing is highlighted at step 0, even after returning to it`() throws {
     var driver = try ScreenDriver(request: false)
-    #expect(driver.model.lookups.previousWorld == nil && driver.picture(120, 36).marks.isEmpty)
+    #expect(driver.model.lookups.previousWorld == nil && driver.render(120, 36).marks.isEmpty)
     driver.command("crash R2")
     driver.type("L")
-    #expect(driver.model.lookups.previousWorld != nil && !driver.picture(120, 36).marks.isEmpty)
+    #expect(driver.model.lookups.previousWorld != nil && !driver.render(120, 36).marks.isEmpty)
     for (columns, rows) in PictureTests.sizes {
       driver.press(.home)
-      for page: Key in [.character("L"), .character("R"), .character("C")] {
-        driver.press(page)
-        #expect(driver.picture(columns, rows).marks.isEmpty)
+      for tabKey: Key in [.character("L"), .character("R"), .character("C")] {
+        driver.press(tabKey)
+        #expect(driver.render(columns, rows).marks.isEmpty)
       }
     }
   }
@@ -30,7 +30,7 @@ import Testing
   @Test func `a crash highlights the replica's name on the Ladder tab`() throws {
     var driver = try GoldenState.request.driver()
     driver.type("3cL")
-    #expect(driver.picture(120, 36).marks.map(\.text).contains("R3 ✗"))
+    #expect(driver.render(120, 36).marks.map(\.text).contains("R3 ✗"))
   }
 
   @Test func `only newly sent messages are highlighted in the in-flight list`()
@@ -38,32 +38,31 @@ import Testing
   {
     var driver = try GoldenState.changed.driver()
     driver.press(.home)
-    var most = 0
+    var maxNewCount = 0
     while driver.model.history.step < driver.model.history.end {
       driver.press(.step)
-      let earlier = Set(try #require(driver.model.lookups.previousWorld).inFlight.map(\.id))
-      let new = driver.model.world.inFlight.map(\.id).filter { !earlier.contains($0) }
-      let picture = driver.picture(300, 60)
-      let marked = picture.marks.map(\.text).filter { $0.hasPrefix("#") }
-      #expect(marked == new.map { "#\($0)" }, "step \(driver.model.history.step)")
-      most = max(most, new.count)
+      let previousIDs = Set(try #require(driver.model.lookups.previousWorld).inFlight.map(\.id))
+      let newIDs = driver.model.world.inFlight.map(\.id).filter { !previousIDs.contains($0) }
+      let screen = driver.render(300, 60)
+      let marked = screen.marks.map(\.text).filter { $0.hasPrefix("#") }
+      #expect(marked == newIDs.map { "#\($0)" }, "step \(driver.model.history.step)")
+      maxNewCount = max(maxNewCount, newIDs.count)
     }
-    #expect(most >= 3)
+    #expect(maxNewCount >= 3)
   }
 
   @Test
-  func `holding a message highlights its held status, and releasing it clears that`() throws
-  {
+  func `holding a message highlights its held status, and releasing it clears that`() throws {
     var driver = try ScreenDriver()
     driver.press(.step)
     driver.type("#")
     driver.command("misbehave R0 by-hand")
     let id = try #require(driver.model.world.inFlight.first?.id)
     driver.command("hold #\(id)")
-    #expect(driver.picture(120, 36).marks.map(\.text).contains("■held"))
+    #expect(driver.render(120, 36).marks.map(\.text).contains("■held"))
     driver.command("alter #\(id) view 3")
     driver.command("release #\(id)")
-    let marks = driver.picture(120, 36).marks.map(\.text)
+    let marks = driver.render(120, 36).marks.map(\.text)
     #expect(!marks.contains("■held") && !marks.contains { $0.hasPrefix("#") })
   }
 
@@ -71,17 +70,17 @@ import Testing
   func `the Ladder tab highlights new rows and the arrowhead of a new arrival`() throws {
     var driver = try GoldenState.request.driver()
     driver.press(.character("L"))
-    let picture = driver.picture(100, 28)
-    let marks = picture.marks.map(\.text)
+    let screen = driver.render(100, 28)
+    let marks = screen.marks.map(\.text)
     // In the last step, R0 received a surplus vote and sent nothing.
     #expect(marks == ["≡"])
     // R1 receives a PREPARE and sends its COMMIT, which highlights one row for each message.
     while !driver.shows("R1 receives PREPARE for A from R2") { driver.press(.stepBack) }
-    let sending = driver.picture(100, 28)
-    let rows = Set(sending.marks.filter { !$0.text.hasPrefix("#") }.map(\.y)).sorted()
-    #expect(rows.count == 2, "\(sending.marks)")
-    let new = sending.marks.filter { $0.text == "0.21" }
-    #expect(new.map(\.y) == [rows[1]], "\(sending.marks)")
+    let commitScreen = driver.render(100, 28)
+    let rows = Set(commitScreen.marks.filter { !$0.text.hasPrefix("#") }.map(\.y)).sorted()
+    #expect(rows.count == 2, "\(commitScreen.marks)")
+    let timestampMarks = commitScreen.marks.filter { $0.text == "0.21" }
+    #expect(timestampMarks.map(\.y) == [rows[1]], "\(commitScreen.marks)")
   }
 
   @Test func `the Rules tab highlights changed counts and a rule that was just toggled`()
@@ -90,15 +89,17 @@ import Testing
     var driver = try GoldenState.request.driver()
     driver.press(.character("R"))
     let before = try #require(driver.model.lookups.previousWorld)
-    let (now, then) = (driver.model.world.coverage, before.coverage)
-    let moved = Rule.allCases.filter { now[$0].accepted != then[$0].accepted }
-    let picture = driver.picture(100, 100)
-    let rows = Set(picture.marks.map(\.y)).sorted().map { picture.lines(of: picture.region)[$0] }
-    #expect(!moved.isEmpty && rows.count == moved.count)
-    for (row, rule) in zip(rows, moved) { #expect(row.contains(" \(rule.name) ")) }
+    let (currentCoverage, previousCoverage) = (driver.model.world.coverage, before.coverage)
+    let changedRules = Rule.allCases.filter {
+      currentCoverage[$0].accepted != previousCoverage[$0].accepted
+    }
+    let screen = driver.render(100, 100)
+    let rows = Set(screen.marks.map(\.y)).sorted().map { screen.lines(of: screen.region)[$0] }
+    #expect(!changedRules.isEmpty && rows.count == changedRules.count)
+    for (row, rule) in zip(rows, changedRules) { #expect(row.contains(" \(rule.name) ")) }
     driver.select(.oneVote)
     driver.press(.enter)
-    #expect(driver.picture(100, 28).marks.map(\.text) == ["OFF"])
+    #expect(driver.render(100, 28).marks.map(\.text) == ["OFF"])
   }
 
   @Test
@@ -108,11 +109,11 @@ import Testing
   {
     var driver = try GoldenState.request.driver()
     driver.press(.character("y"))
-    #expect(driver.picture(100, 28).marks.map(\.text).contains("✓ 2/2"))
+    #expect(driver.render(100, 28).marks.map(\.text).contains("✓ 2/2"))
     driver.press(.escape, .character("k"))
     while driver.model.world.replicas[0].lastExecuted.number == 0 { driver.press(.step) }
-    let picture = driver.picture(160, 60)
-    let marks = picture.marks.map(\.text)
+    let screen = driver.render(160, 60)
+    let marks = screen.marks.map(\.text)
     for value in [
       "seq 1; now in view 0", "a", "none", "accepted A in view 0, prepared A in view 0, committed",
     ] {
@@ -125,7 +126,7 @@ import Testing
     var driver = try ScreenDriver()
     driver.press(.character("?"))
     #expect(
-      driver.picture(130, 300).text.contains(
+      driver.render(130, 300).text.contains(
         "underlined, or coloured in a log: changed by the last step"))
   }
 
@@ -135,9 +136,9 @@ import Testing
       for role in [Role.plain, .prepare, .commit] {
         let (old, new) = (Style(role), Style(role, .fresh))
         for depth in [ColourDepth.none, .sixteen, .indexed256] {
-          var ink = theme.attributes(for: old.reverse, depth: depth)
-          ink.emphasis.insert(.underline)
-          #expect(theme.attributes(for: new.reverse, depth: depth) == ink)
+          var expected = theme.attributes(for: old.reverse, depth: depth)
+          expected.emphasis.insert(.underline)
+          #expect(theme.attributes(for: new.reverse, depth: depth) == expected)
         }
       }
     }

@@ -9,34 +9,36 @@ import Testing
 struct `Change highlights do not depend on how a step was reached` {
   /// Draws the current step; to keep the test fast, extra sizes and windows are drawn only at every
   /// 11th step.
-  private static func pictures(_ driver: ScreenDriver) -> [CellBuffer] {
-    var pictures = [driver.picture(80, 24)]
-    guard driver.model.history.step % 11 == 0 else { return pictures }
-    pictures += [driver.picture(60, 18), driver.picture(120, 36)]
+  private static func screens(_ driver: ScreenDriver) -> [CellBuffer] {
+    var screens = [driver.render(80, 24)]
+    guard driver.model.history.step % 11 == 0 else { return screens }
+    screens += [driver.render(60, 18), driver.render(120, 36)]
     var other = driver
     for key: Key in [.character("k"), .character("y"), .escape, .character("R")] {
       other.press(key)
-      pictures.append(other.picture(80, 24))
+      screens.append(other.render(80, 24))
     }
-    return pictures
+    return screens
   }
 
   @Test(arguments: Demo.allCases)
-  func `a step looks the same after stepping forward, stepping back or jumping`(_ demo: Demo) throws {
+  func `a step looks the same after stepping forward, stepping back or jumping`(_ demo: Demo) throws
+  {
     var driver = try demo.played()
     let end = driver.model.history.end
     driver.press(.home)
-    var forward = [Self.pictures(driver)]
+    var forwardScreens = [Self.screens(driver)]
     while driver.model.history.step < end {
       driver.press(.step)
-      forward.append(Self.pictures(driver))
+      forwardScreens.append(Self.screens(driver))
     }
-    #expect(forward.count > 50)
-    #expect(forward.dropFirst().contains { !$0[0].panes(4).flatMap($0[0].newLogLines).isEmpty })
+    #expect(forwardScreens.count > 50)
+    #expect(
+      forwardScreens.dropFirst().contains { !$0[0].panes(4).flatMap($0[0].newLogLines).isEmpty })
     for step in stride(from: end - 1, through: 0, by: -1) {
       driver.press(.stepBack)
       try #require(driver.model.history.step == step)
-      #expect(Self.pictures(driver) == forward[step], "step \(step)")
+      #expect(Self.screens(driver) == forwardScreens[step], "step \(step)")
     }
     // The bracket keys jump over several steps at once.
     for (start, keys): (Key, [Key]) in [
@@ -49,7 +51,7 @@ struct `Change highlights do not depend on how a step was reached` {
         // Stop if a notice would cover part of the screen, or if the jump went past the recorded
         // steps.
         guard driver.model.notice == nil, driver.model.history.end == end else { break }
-        #expect(Self.pictures(driver) == forward[step], "step \(step) by \(key)")
+        #expect(Self.screens(driver) == forwardScreens[step], "step \(step) by \(key)")
       }
     }
   }
@@ -60,12 +62,12 @@ struct `Change highlights do not depend on how a step was reached` {
       // Use real signatures, which the first run computes and a replay does not.
       let lesson = try demo.lesson
       var model = Model(history: History(lesson.scenario.configuration), lesson: lesson)
-      var seen: [(step: Int, marks: [String])] = []
+      var firstVisits: [(step: Int, marks: [String])] = []
       for _ in 0..<30 {
         _ = model.update(.key(.character(" ")))
-        seen.append((model.history.step, Self.paneMarks(model)))
+        firstVisits.append((model.history.step, Self.paneMarks(model)))
       }
-      for (step, marks) in seen {
+      for (step, marks) in firstVisits {
         _ = model.update(.key(.home))
         while model.history.step < step { _ = model.update(.key(.step)) }
         #expect(Self.paneMarks(model) == marks, "\(demo) step \(step)")
@@ -74,62 +76,68 @@ struct `Change highlights do not depend on how a step was reached` {
   }
 
   @Test(arguments: 1...8)
-  func `highlights after random navigation match those of a freshly built model`(_ seed: UInt64) throws {
+  func `highlights after random navigation match those of a freshly built model`(_ seed: UInt64)
+    throws
+  {
     var random = SplitMix64(seed)
     var driver = try GoldenState.request.driver()
     let keys: [Key] = [
       .step, .step, .step, .stepBack, .stepBack, .character("]"), .character("["), .character("}"),
       .character("{"), .character("o"), .home, .end, .character("c"), .character("n"),
     ]
-    var (branches, marked) = (0, 0)
+    var (maxBranchCount, highlightedCount) = (0, 0)
     for _ in 0..<60 {
       let key = keys[Int.random(in: keys.indices, using: &random)]
       driver.press(key)
       // A model created at this step recomputes the previous state from scratch.
-      let straight = Self.paneMarks(Model(history: driver.model.history))
-      #expect(Self.paneMarks(driver.model) == straight, "seed \(seed), \(key)")
-      branches = max(branches, driver.model.history.branches.count)
-      marked += straight.isEmpty ? 0 : 1
+      let expectedMarks = Self.paneMarks(Model(history: driver.model.history))
+      #expect(Self.paneMarks(driver.model) == expectedMarks, "seed \(seed), \(key)")
+      maxBranchCount = max(maxBranchCount, driver.model.history.branches.count)
+      highlightedCount += expectedMarks.isEmpty ? 0 : 1
     }
-    #expect(branches > 1 && marked > 10, "seed \(seed): \(branches) branches, \(marked) marked")
+    #expect(
+      maxBranchCount > 1 && highlightedCount > 10,
+      "seed \(seed): \(maxBranchCount) branches, \(highlightedCount) marked")
   }
 
   @Test(arguments: Demo.allCases)
   func `a replica's log has no highlight if the last step did not involve it`(_ demo: Demo) throws {
     var driver = try demo.played()
     driver.press(.home)
-    var (quiet, marked) = (0, 0)
+    var (uninvolvedCount, highlightedCount) = (0, 0)
     while driver.model.history.step < driver.model.history.end {
       driver.press(.step)
-      let picture = driver.picture(80, 24)
-      let traceEvents = driver.model.history.recent.last ?? []
-      for (pane, id) in zip(picture.panes(4), driver.model.cluster.replicas) {
-        let marks = picture.newLogLines(in: pane)
-        if traceEvents.contains(where: { $0.touches(id) }) {
-          marked += marks.isEmpty ? 0 : 1
+      let screen = driver.render(80, 24)
+      let traceEvents = driver.model.history.recentEvents.last ?? []
+      for (pane, id) in zip(screen.panes(4), driver.model.cluster.replicas) {
+        let marks = screen.newLogLines(in: pane)
+        if traceEvents.contains(where: { $0.involves(id) }) {
+          highlightedCount += marks.isEmpty ? 0 : 1
         } else {
-          quiet += 1
+          uninvolvedCount += 1
           #expect(marks.isEmpty, "\(id) at step \(driver.model.history.step): \(marks)")
         }
       }
     }
-    #expect(quiet > 100 && marked > 50, "\(quiet) quiet, \(marked) marked")
+    #expect(
+      uninvolvedCount > 100 && highlightedCount > 50,
+      "\(uninvolvedCount) quiet, \(highlightedCount) marked")
   }
 
   /// Returns the highlighted log lines of all replica panes, regardless of the focus.
   private static func paneMarks(_ model: Model) -> [String] {
     var model = model
     _ = model.update(.key(.character("C")))
-    let picture = draw(model, Size(columns: 100, rows: 28))
-    return picture.panes(4).flatMap { picture.newLogLines(in: $0) }
+    let screen = draw(model, Size(columns: 100, rows: 28))
+    return screen.panes(4).flatMap { screen.newLogLines(in: $0) }
   }
 }
 
 extension TraceEvent {
   /// Returns whether the event can appear in a replica's log: it happened at that replica or is a
   /// user command.
-  fileprivate func touches(_ id: ReplicaID) -> Bool {
-    switch kind.ofEither {
+  fileprivate func involves(_ id: ReplicaID) -> Bool {
+    switch kind.unwrappingTwin {
     case .command, .fault: true
     case .send(_, _, .replica(id), _, _), .receive(_, _, _, .replica(id), _): true
     case .observed(.replica(id), _), .crash(id), .restart(id), .write(id, _): true

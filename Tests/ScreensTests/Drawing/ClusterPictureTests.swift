@@ -9,16 +9,16 @@ import Testing
   static let sizes = [(64, 20), (80, 24), (100, 28), (120, 36), (160, 45)]
 
   @Test(arguments: GoldenState.allCases)
-  func `the Cluster tab matches its golden files`(_ moment: GoldenState) throws {
-    var driver = try moment.driver()
+  func `the Cluster tab matches its golden files`(_ state: GoldenState) throws {
+    var driver = try state.driver()
     for (columns, rows) in Self.sizes.dropLast() {
       try expectGolden(
-        driver.picture(columns, rows), "cluster-\(moment.rawValue)-\(columns)x\(rows)")
+        driver.render(columns, rows), "cluster-\(state.rawValue)-\(columns)x\(rows)")
     }
     driver.press(.character("i"))
-    let ascii = driver.picture(80, 24)
+    let ascii = driver.render(80, 24)
     #expect(ascii.isASCII)
-    try expectGolden(ascii, "cluster-\(moment.rawValue)-80x24-ascii")
+    try expectGolden(ascii, "cluster-\(state.rawValue)-80x24-ascii")
   }
 
   @Test(arguments: [7, 13])
@@ -26,7 +26,7 @@ import Testing
     var driver = try ScreenDriver(replicas: count)
     driver.press(.step, times: 60)
     driver.press(.character("5"))
-    try expectGolden(driver.picture(80, 24), "cluster-\(count)-80x24")
+    try expectGolden(driver.render(80, 24), "cluster-\(count)-80x24")
   }
 
   @Test func `a lesson with more than f faulty replicas matches its golden files`() throws {
@@ -43,31 +43,31 @@ import Testing
         """)
     var driver = try ScreenDriver(lesson: Lesson(scenario))
     driver.press(.character(" "))
-    try expectGolden(driver.picture(80, 24), "lesson-80x24")
-    try expectGolden(driver.picture(64, 20), "lesson-64x20")
-    try expectGolden(driver.picture(120, 36), "lesson-120x36")
+    try expectGolden(driver.render(80, 24), "lesson-80x24")
+    try expectGolden(driver.render(64, 20), "lesson-64x20")
+    try expectGolden(driver.render(120, 36), "lesson-120x36")
   }
 
   @Test func `the Ladder tab matches its golden files`() throws {
     var driver = try GoldenState.changed.driver()
     driver.press(.character("L"))
-    try expectGolden(driver.picture(100, 28), "ladder-100x28")
+    try expectGolden(driver.render(100, 28), "ladder-100x28")
     driver.press(.character("i"))
-    try expectGolden(driver.picture(80, 24), "ladder-80x24-ascii")
+    try expectGolden(driver.render(80, 24), "ladder-80x24-ascii")
   }
 
   @Test func `the help, State window and command palette match their golden files`() throws {
     var driver = try GoldenState.request.driver()
     driver.press(.character("?"))
-    try expectGolden(driver.picture(100, 28), "help-100x28")
+    try expectGolden(driver.render(100, 28), "help-100x28")
     driver.press(.escape, .character("k"))
-    try expectGolden(driver.picture(80, 24), "state-80x24")
+    try expectGolden(driver.render(80, 24), "state-80x24")
     driver.press(.escape)
     driver.type(":de")
-    try expectGolden(driver.picture(80, 24), "palette-80x24")
+    try expectGolden(driver.render(80, 24), "palette-80x24")
     driver.type("loy")
     driver.press(.enter)
-    try expectGolden(driver.picture(80, 24), "palette-mistake-80x24")
+    try expectGolden(driver.render(80, 24), "palette-mistake-80x24")
   }
 
   @Test func `the fault menu, Why window and Rules tab match their golden files`() throws {
@@ -80,10 +80,10 @@ import Testing
     for window in windows {
       for key in window.keys { driver.press(key) }
       for (columns, rows) in [(64, 20), (80, 24), (100, 28)] {
-        try expectGolden(driver.picture(columns, rows), "\(window.name)-\(columns)x\(rows)")
+        try expectGolden(driver.render(columns, rows), "\(window.name)-\(columns)x\(rows)")
       }
       driver.press(.character("i"))
-      try expectGolden(driver.picture(80, 24), "\(window.name)-80x24-ascii")
+      try expectGolden(driver.render(80, 24), "\(window.name)-80x24-ascii")
       driver.press(.character("i"))
     }
   }
@@ -108,13 +108,13 @@ import Testing
     driver.press(.character(" "))
     #expect(!driver.model.world.violations.isEmpty)
     for (columns, rows) in Self.sizes + [(60, 18)] {
-      let text = driver.picture(columns, rows).text
+      let text = driver.render(columns, rows).text
       let header = text.split(separator: "\n")[0]
       #expect(header.contains("VIOLATED") && header.contains("2/1"), "at \(columns)x\(rows)")
       #expect(text.contains("agreement is violated at seq 1:"), "at \(columns)x\(rows)")
     }
-    try expectGolden(driver.picture(64, 20), "violated-64x20")
-    try expectGolden(driver.picture(80, 24), "violated-80x24")
+    try expectGolden(driver.render(64, 20), "violated-64x20")
+    try expectGolden(driver.render(80, 24), "violated-80x24")
   }
 
   @Test(arguments: [4, 7, 13])
@@ -138,14 +138,14 @@ import Testing
     for columns in stride(from: 0, through: 130, by: 7) {
       for rows in stride(from: 0, through: 50, by: 3) {
         // Check only a third of the combinations, spread evenly over the drivers and sizes.
-        for (place, driver) in drivers.enumerated() where (columns + rows / 3 + place) % 3 == 0 {
-          let picture = driver.picture(columns, rows)
-          #expect(picture.size == Size(columns: columns, rows: rows))
+        for (index, driver) in drivers.enumerated() where (columns + rows / 3 + index) % 3 == 0 {
+          let screen = driver.render(columns, rows)
+          #expect(screen.size == Size(columns: columns, rows: rows))
         }
       }
     }
-    #expect(driver.picture(43, 15).text.contains("44x16"))
-    #expect(driver.picture(300, 100).text.contains("quit"))
+    #expect(driver.render(43, 15).text.contains("44x16"))
+    #expect(driver.render(300, 100).text.contains("quit"))
   }
 
   @Test func `tabs and windows contain only ASCII characters in ASCII mode`() throws {
@@ -159,7 +159,7 @@ import Testing
     ] {
       for key in keys { driver.press(key) }
       for (columns, rows) in Self.sizes {
-        let text = driver.picture(columns, rows).text
+        let text = driver.render(columns, rows).text
         #expect(text.unicodeScalars.allSatisfy { $0.isASCII }, "\(text.filter { !$0.isASCII })")
       }
     }
@@ -168,7 +168,7 @@ import Testing
   @Test func `the footer shows the help and quit keys at every width`() throws {
     let driver = try GoldenState.request.driver()
     for columns in 60...200 {
-      let footer = driver.picture(columns, 24).text.split(separator: "\n").last ?? ""
+      let footer = driver.render(columns, 24).text.split(separator: "\n").last ?? ""
       #expect(footer.contains("? help") && footer.contains("q quit"), "at \(columns)")
     }
   }
@@ -177,7 +177,7 @@ import Testing
     let driver = try GoldenState.changed.driver()
     for columns in stride(from: 60, through: 160, by: 5) {
       for rows in 18...50 {
-        let text = driver.picture(columns, rows).text
+        let text = driver.render(columns, rows).text
         #expect(
           text.contains("accepts the result") && text.contains(#/[Ww]aiting/#),
           "at \(columns)x\(rows)")
@@ -188,7 +188,7 @@ import Testing
   @Test func `the help lists every key binding`() throws {
     var driver = try ScreenDriver()
     driver.press(.character("?"))
-    let text = driver.picture(130, 300).text
+    let text = driver.render(130, 300).text
     for entry in KeyTable.table {
       #expect(text.contains(entry.label) && text.contains(entry.help.prefix(30)), "\(entry.label)")
     }

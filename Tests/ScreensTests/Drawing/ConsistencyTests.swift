@@ -13,20 +13,20 @@ import Testing
     driver.press(.function(12))
     var large = driver
     large.press(.character("+"), .function(12))
-    for page in Tab.allCases {
-      driver.press(.character(page.letter), .function(12))
-      large.press(.character(page.letter), .function(12))
+    for tab in Tab.allCases {
+      driver.press(.character(tab.letter), .function(12))
+      large.press(.character(tab.letter), .function(12))
       for (columns, rows) in [(44, 16), (59, 17), (59, 40), (200, 17)] {
-        #expect(driver.picture(columns, rows) == large.picture(columns, rows), "\(page)")
+        #expect(driver.render(columns, rows) == large.render(columns, rows), "\(tab)")
       }
     }
     driver.type("C")
     large.type("C")
-    #expect(driver.picture(60, 18) != large.picture(60, 18) && !driver.model.display.isBig)
+    #expect(driver.render(60, 18) != large.render(60, 18) && !driver.model.display.isBig)
   }
 
   /// Key sequences that each open a window.
-  static let openings: [[Key]] = [
+  static let windowOpeningKeys: [[Key]] = [
     [.character("b")], [.character("y")], [.character("k")], [.character("p")], [.character("?")],
     [.character("L"), .character("/")], [.character("v")],
   ]
@@ -39,50 +39,50 @@ import Testing
       [[.character("b")], [.character("p")], [.character("L"), .character("/")]]
       + [":", "M", "R", "T", "S"].map { [.character($0), .down, .down] }
       + [[.character("L"), .up, .up], [.tab, .tab, .tab, .tab, .down, .character("z")]]
-    for (place, keys) in lists.enumerated() {
+    for (index, keys) in lists.enumerated() {
       var driver = try GoldenState.request.driver()
       for key in keys { driver.press(key) }
       for (columns, rows) in [(80, 24), (120, 36)] {
-        let picture = driver.picture(columns, rows)
+        let screen = driver.render(columns, rows)
         var rowsInReverse = 0
         for y in 2..<rows - 2 {
-          let reversed = (0..<columns).filter { picture[$0, y].style.emphasis.contains(.reverse) }
+          let reversed = (0..<columns).filter { screen[$0, y].style.emphasis.contains(.reverse) }
           // Require five reversed cells in a row, to skip the shorter request badges, which are
           // reversed too.
           guard let first = reversed.first(where: { ($0..<$0 + 5).allSatisfy(reversed.contains) })
           else { continue }
           rowsInReverse += 1
           #expect(
-            picture[first - 1, y].glyph == "►", "\(place) \(keys) at \(columns)x\(rows), row \(y)")
+            screen[first - 1, y].glyph == "►", "\(index) \(keys) at \(columns)x\(rows), row \(y)")
         }
-        #expect(rowsInReverse == 1, "\(place) \(keys) at \(columns)x\(rows)")
+        #expect(rowsInReverse == 1, "\(index) \(keys) at \(columns)x\(rows)")
       }
     }
   }
 
-  @Test(arguments: openings.indices)
+  @Test(arguments: windowOpeningKeys.indices)
   func `keys do not change the tab or simulation behind an open window`(_ index: Int) throws {
     var start = try ScreenDriver()
     for line in ["step 9", "crash R3", "step 3", "back 6", "crash R2", "step 3"] {
       start.command(line)
     }
-    for key in Self.openings[index] { start.press(key) }
+    for key in Self.windowOpeningKeys[index] { start.press(key) }
     let overlay = try #require(start.model.overlay)
     // Skip the keys that move through time, move in a list, or activate the selected item.
-    let own: [Key] =
+    let exemptKeys: [Key] =
       KeyTable.table.filter { $0.group == .time }.flatMap(\.keys) + [
         .up, .down, .character("j"), .enter, .backTab,
       ]
-    for key in KeyTable.table.flatMap(\.keys) where !own.contains(key) {
+    for key in KeyTable.table.flatMap(\.keys) where !exemptKeys.contains(key) {
       var driver = start
-      let response = driver.press(key)
+      let effect = driver.press(key)
       let model = driver.model
       #expect(model.tab == start.model.tab, "\(key) behind \(overlay)")
       #expect(
         model.history.branches.count == start.model.history.branches.count
           && model.history.end == start.model.history.end, "\(key) behind \(overlay)")
       #expect(
-        model.windowState != start.model.windowState || model.notice != nil || response != .none
+        model.windowState != start.model.windowState || model.notice != nil || effect != .none
           || driver.text != start.text, "\(key) behind \(overlay)")
     }
   }
@@ -110,8 +110,8 @@ import Testing
     _ = driver.model.update(.resize(Size(columns: 80, rows: 24)))
     let bar = driver.text.split(separator: "\n")[1]
     let x = try #require(bar.firstRange(of: "View change")).lowerBound
-    let place = Position(x: bar.distance(from: bar.startIndex, to: x), y: 1)
-    _ = driver.model.update(.mouse(Mouse(.left, at: place)))
+    let position = Position(x: bar.distance(from: bar.startIndex, to: x), y: 1)
+    _ = driver.model.update(.mouse(Mouse(.left, at: position)))
     #expect(driver.model.tab == .viewChange && driver.model.classroom.tour?.step == 4)
     driver.command("run until R2 view 1")
     #expect(driver.model.classroom.tour == nil)

@@ -36,7 +36,9 @@ import Testing
     (["cut R0>R1", "cut R0>R2", "cut R1>R3"], "some links cut"),
     (["cut R0>R1", "delay R2>* 1s", "hold R3>R1"], "link cut +2 more"),
   ])
-  func `the header describes link faults in words instead of counting them`(_ commands: [String], _ label: String) throws {
+  func `the header describes link faults in words instead of counting them`(
+    _ commands: [String], _ label: String
+  ) throws {
     var driver = try ScreenDriver("")
     for command in commands { driver.command(command) }
     #expect(driver.words(of: "header").contains(label), "\(driver.text)")

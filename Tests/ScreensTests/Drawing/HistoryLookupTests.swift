@@ -18,15 +18,15 @@ struct
     driver.command("run 60s")
     driver.command("crash R0")
     driver.command("run 9s")
-    #expect(driver.model.history.step > 3 * Lookups.partsAtOnce * History.stride)
+    #expect(driver.model.history.step > 3 * Lookups.chunksPerInput * History.snapshotInterval)
     return driver
   }
 
   /// Returns all trace events of the given subject, collected from the history in a single pass.
-  private func all(_ subject: EventArchive.Subject, _ history: History) -> [TraceEvent] {
-    var memory = EventArchive(of: subject)
-    memory.follow(history)
-    return memory.traceEvents
+  private func allEvents(_ subject: EventArchive.Subject, _ history: History) -> [TraceEvent] {
+    var archive = EventArchive(of: subject)
+    archive.follow(history)
+    return archive.traceEvents
   }
 
   @Test(arguments: ["Q", "V"] as [Character])
@@ -37,10 +37,12 @@ struct
   {
     var driver = try driver()
     driver.press(.character(letter))
-    var (known, ticks) = (0, 0)
-    while let now = driver.model.lookups.lookedUp {
-      #expect(now - known <= Lookups.partsAtOnce * History.stride && now > known)
-      #expect(driver.shows("step \(now) of \(driver.model.history.step)"), "\(driver.text)")
+    var (previousProgress, ticks) = (0, 0)
+    while let progress = driver.model.lookups.scannedStep {
+      #expect(
+        progress - previousProgress <= Lookups.chunksPerInput * History.snapshotInterval
+          && progress > previousProgress)
+      #expect(driver.shows("step \(progress) of \(driver.model.history.step)"), "\(driver.text)")
       #expect(driver.model.tickInterval != nil)
       // A key pressed during the search still takes effect.
       if ticks == 1 {
@@ -49,15 +51,15 @@ struct
       } else {
         _ = driver.model.update(.tick)
       }
-      (known, ticks) = (now, ticks + 1)
+      (previousProgress, ticks) = (progress, ticks + 1)
     }
     #expect(ticks >= 3 && driver.model.tickInterval == nil)
-    let (memory, subject): (EventArchive, EventArchive.Subject) =
+    let (archive, subject): (EventArchive, EventArchive.Subject) =
       letter == "Q"
-      ? (driver.model.tabs[QuorumsTab.self].strays, .strayVotes)
-      : (driver.model.tabs[ViewChangeTab.self].memory, .viewChanges)
-    let whole = all(subject, driver.model.history)
-    #expect(memory.traceEvents == whole && !whole.isEmpty)
+      ? (driver.model.tabs[QuorumsTab.self].uncountedVotes, .strayVotes)
+      : (driver.model.tabs[ViewChangeTab.self].viewChangeEvents, .viewChanges)
+    let expectedEvents = allEvents(subject, driver.model.history)
+    #expect(archive.traceEvents == expectedEvents && !expectedEvents.isEmpty)
   }
 
   @Test
@@ -68,29 +70,30 @@ struct
     driver.press(.character("Q"))
     for line in ["goto 3000", "crash R3", "run 20s", "goto 100"] {
       driver.command(line)
-      driver.model.lookUpAll()
-      let past = Array(driver.model.tabs[QuorumsTab.self].strays.past(of: driver.model.history))
-      var memory = EventArchive(of: .strayVotes)
-      memory.follow(driver.model.history)
-      #expect(past == Array(memory.past(of: driver.model.history)), "\(line)")
+      driver.model.finishHistoryScans()
+      let past = Array(
+        driver.model.tabs[QuorumsTab.self].uncountedVotes.past(of: driver.model.history))
+      var archive = EventArchive(of: .strayVotes)
+      archive.follow(driver.model.history)
+      #expect(past == Array(archive.past(of: driver.model.history)), "\(line)")
     }
     for line in ["goto end", "goto 3020"] {
       driver.command(line)
-      driver.model.lookUpAll()
-      let (world, strays) = (driver.model.world, driver.model.tabs[QuorumsTab.self].strays)
-      for n in QuorumTable.numbers(in: world) {
+      driver.model.finishHistoryScans()
+      let (world, strays) = (driver.model.world, driver.model.tabs[QuorumsTab.self].uncountedVotes)
+      for n in QuorumTable.sequenceNumbers(in: world) {
         let isSame =
-          QuorumTable(n, in: world, recalling: strays)
+          QuorumTable(n, in: world, using: strays)
           == QuorumTable(n, in: world, strays: strays.past(of: driver.model.history))
         #expect(isSame, "\(line), \(n)")
       }
     }
-    var spending = MessageCostTracker()
+    var costTracker = MessageCostTracker()
     driver.command("goto 2900")
-    driver.model.lookUpAll()
-    spending.follow(driver.model.history)
+    driver.model.finishHistoryScans()
+    costTracker.follow(driver.model.history)
     let name = RequestName(ClientID(0), PBFT.Timestamp(3))
     let cost = driver.model.lookups.costs.cost(of: name, upTo: 2_900)
-    #expect(cost == spending.cost(of: name, upTo: 2_900) && cost.total > 20)
+    #expect(cost == costTracker.cost(of: name, upTo: 2_900) && cost.total > 20)
   }
 }

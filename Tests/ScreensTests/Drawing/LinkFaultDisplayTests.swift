@@ -14,14 +14,16 @@ import Testing
 
   /// Returns a random command that breaks or heals links, sets a timeout, or adds or removes R1's
   /// twin (a second copy of R1).
-  private static func line(_ randomSource: inout SeededRandom, _ replicas: Int) -> String {
-    func end() -> String {
-      let place = randomSource.below(replicas + 4)
-      return place < replicas
-        ? "R\(place)" : ["*", "alice", "bob", "R1'"][place - replicas]
+  private static func randomFaultCommand(_ randomSource: inout SeededRandom, _ replicas: Int)
+    -> String
+  {
+    func randomEndpoint() -> String {
+      let index = randomSource.below(replicas + 4)
+      return index < replicas
+        ? "R\(index)" : ["*", "alice", "bob", "R1'"][index - replicas]
     }
-    var (from, to) = (end(), end())
-    while from == to, from != "*" { to = end() }
+    var (from, to) = (randomEndpoint(), randomEndpoint())
+    while from == to, from != "*" { to = randomEndpoint() }
     let link = from + (randomSource.below(3) == 0 ? "<>" : ">") + to
     switch randomSource.below(14) {
     case 0: return "cut \(link)"
@@ -49,45 +51,49 @@ import Testing
   {
     var randomSource = SeededRandom(seed: UInt64(count))
     var driver = try ScreenDriver(replicas: count)
-    var seen: Set<[Bool]> = []
+    var coveredCases: Set<[Bool]> = []
     for round in 0..<60 {
-      driver.command(Self.line(&randomSource, count))
+      driver.command(Self.randomFaultCommand(&randomSource, count))
       // A rejected command leaves the prompt open, so close it.
       if driver.model.overlay != nil { driver.press(.escape) }
       let faults = driver.model.world.networkFaults.flatMap(\.links)
-      let patient = driver.model.world.replicas.filter {
+      let customTimeoutReplicas = driver.model.world.replicas.filter {
         $0.settings.viewChangeTimeout != driver.model.world.settings.viewChangeTimeout
       }.map(\.id)
-      seen.insert([faults.isEmpty, patient.isEmpty])
-      for (place, page) in Tab.allCases.enumerated() {
-        var shown = driver
-        shown.press(.character(page.letter))
-        if round % 2 == 1 { shown.press(.character("i")) }
+      coveredCases.insert([faults.isEmpty, customTimeoutReplicas.isEmpty])
+      for (index, tab) in Tab.allCases.enumerated() {
+        var tabDriver = driver
+        tabDriver.press(.character(tab.letter))
+        if round % 2 == 1 { tabDriver.press(.character("i")) }
         // Each tab is drawn at every size in turn, in both Unicode and ASCII.
-        let (columns, rows) = Self.sizes[(round / 2 + place) % Self.sizes.count]
-        let picture = shown.picture(columns, rows)
-        let header = picture.lines(of: Region(x: 0, y: 0, columns: columns, rows: 1))[0]
+        let (columns, rows) = Self.sizes[(round / 2 + index) % Self.sizes.count]
+        let screen = tabDriver.render(columns, rows)
+        let header = screen.lines(of: Region(x: 0, y: 0, columns: columns, rows: 1))[0]
         #expect(
           header.contains(#/link|partition|COMMITs|PREPAREs/#) == !faults.isEmpty,
           "round \(round): \(header)")
-        #expect(header.contains(#/\bT\b/#) == !patient.isEmpty, "round \(round): \(header)")
+        #expect(
+          header.contains(#/\bT\b/#) == !customTimeoutReplicas.isEmpty, "round \(round): \(header)")
       }
       let scene = Scene(driver.model)
       for replica in driver.model.world.replicas {
-        let own = Principal.replica(replica.id)
-        let isConcerned = faults.contains { $0.from == own || $0.to == own }
+        let principal = Principal.replica(replica.id)
+        let hasFaultyLink = faults.contains { $0.from == principal || $0.to == principal }
         #expect(
-          driver.model.ladderDrawing.laneCell(own, atStep: 0).glyph == (isConcerned ? "┆" : "│"),
+          driver.model.ladderDrawing.laneCell(principal, atStep: 0).glyph
+            == (hasFaultyLink ? "┆" : "│"),
           "round \(round)")
-        for room in [10, 18, 28, 40] {
-          let foot = scene.linkLabel(replica.id, width: room)
-          let isToBeTold = isConcerned || patient.contains(replica.id)
-          #expect(foot.isEmpty != isToBeTold && foot.columns <= room, "\(foot.text)")
-          #expect(foot.text.contains(#/\bT\b/#) == patient.contains(replica.id), "\(foot.text)")
+        for availableWidth in [10, 18, 28, 40] {
+          let label = scene.linkLabel(replica.id, width: availableWidth)
+          let needsLabel = hasFaultyLink || customTimeoutReplicas.contains(replica.id)
+          #expect(label.isEmpty != needsLabel && label.columns <= availableWidth, "\(label.text)")
+          #expect(
+            label.text.contains(#/\bT\b/#) == customTimeoutReplicas.contains(replica.id),
+            "\(label.text)")
         }
       }
     }
-    #expect(seen.count >= 3)
+    #expect(coveredCases.count >= 3)
   }
 
   @Test(arguments: [4, 7])
@@ -96,16 +102,16 @@ import Testing
     var driver = try ScreenDriver(replicas: count)
     var partitions = 0
     for round in 0..<400 {
-      driver.command(Self.line(&randomSource, count))
+      driver.command(Self.randomFaultCommand(&randomSource, count))
       // A rejected command leaves the prompt open, so close it.
       if driver.model.overlay != nil { driver.press(.escape) }
-      let net = NetworkSummary(driver.model.world)
-      if !net.groups.isEmpty { partitions += 1 }
-      var named: Set<[String]> = []
-      for (place, group) in net.groups.enumerated() {
-        for other in net.groups[(place + 1)...].joined() {
-          for one in group where one.name != other.name {
-            named.formUnion([["\(one)", "\(other)"], ["\(other)", "\(one)"]])
+      let network = NetworkSummary(driver.model.world)
+      if !network.groups.isEmpty { partitions += 1 }
+      var namedLinks: Set<[String]> = []
+      for (index, group) in network.groups.enumerated() {
+        for other in network.groups[(index + 1)...].joined() {
+          for member in group where member.principal != other.principal {
+            namedLinks.formUnion([["\(member)", "\(other)"], ["\(other)", "\(member)"]])
           }
         }
       }
@@ -113,16 +119,16 @@ import Testing
       let names =
         world.cluster.replicas.map(\.description) + world.clients.map(\.id.description)
         + world.cluster.replicas.filter { world.twin(of: $0) != nil }.map { "\($0)'" }
-      func isSame(_ one: String, _ other: String) -> Bool {
-        one.replacing("'", with: "") == other.replacing("'", with: "")
+      func isSameNode(_ first: String, _ second: String) -> Bool {
+        first.replacing("'", with: "") == second.replacing("'", with: "")
       }
-      for sentence in net.sentences where sentence.hasPrefix("link ") {
-        let way = String(sentence.split(separator: " ")[1])
-        let parts = way.replacing("<>", with: ">").split(separator: ">").map(String.init)
+      for sentence in network.sentences where sentence.hasPrefix("link ") {
+        let linkText = String(sentence.split(separator: " ")[1])
+        let parts = linkText.replacing("<>", with: ">").split(separator: ">").map(String.init)
         for from in names where parts[0] == "*" || parts[0] == from {
-          for to in names where !isSame(from, to) && (parts[1] == "*" || parts[1] == to) {
-            named.insert([from, to])
-            if way.contains("<>") { named.insert([to, from]) }
+          for to in names where !isSameNode(from, to) && (parts[1] == "*" || parts[1] == to) {
+            namedLinks.insert([from, to])
+            if linkText.contains("<>") { namedLinks.insert([to, from]) }
           }
         }
       }
@@ -132,7 +138,8 @@ import Testing
         })
       // Nothing is ever sent from client to client.
       func isUsed(_ link: [String]) -> Bool { link.contains { $0.hasPrefix("R") } }
-      #expect(named.filter(isUsed) == faulty.filter(isUsed), "round \(round): \(net.sentences)")
+      #expect(
+        namedLinks.filter(isUsed) == faulty.filter(isUsed), "round \(round): \(network.sentences)")
     }
     #expect(partitions > 10)
   }
@@ -142,22 +149,23 @@ import Testing
     _ count: Int
   ) throws {
     var splits: Set<String> = []
-    for number in 0..<min(count, 10) {
+    for replicaIndex in 0..<min(count, 10) {
       for word in ["partition", "partition 2"] {
         var driver = try ScreenDriver(replicas: count)
-        driver.press(.character(Character("\(number)")), .character("b"))
-        let place = try #require(driver.model.faultItems().firstIndex { $0.word == word })
-        driver.press(.down, times: place)
+        driver.press(.character(Character("\(replicaIndex)")), .character("b"))
+        let index = try #require(driver.model.faultItems().firstIndex { $0.name == word })
+        driver.press(.down, times: index)
         driver.press(.enter)
-        let net = NetworkSummary(driver.model.world)
-        #expect(net.groups.count == 2 && net.rest.isEmpty, "\(word) of R\(number)")
-        splits.insert(net.labels[1])
+        let network = NetworkSummary(driver.model.world)
+        #expect(
+          network.groups.count == 2 && network.otherFaults.isEmpty, "\(word) of R\(replicaIndex)")
+        splits.insert(network.labels[1])
         // Neither side has a quorum.
-        let most = net.groups.map { $0.count(where: \.isReplica) }.max() ?? count
-        #expect(most < driver.model.world.settings.needs.quorum)
+        let largestSide = network.groups.map { $0.count(where: \.isReplica) }.max() ?? count
+        #expect(largestSide < driver.model.world.settings.needs.quorum)
         driver.press(.character("b"))
-        #expect(driver.model.faultItems()[place].isOn)
-        let heal = try #require(driver.model.faultItems().lastIndex { $0.word == "heal" })
+        #expect(driver.model.faultItems()[index].isOn)
+        let heal = try #require(driver.model.faultItems().lastIndex { $0.name == "heal" })
         driver.press(.down, times: heal)
         driver.press(.enter)
         #expect(driver.model.world.linkFaults.isEmpty)
@@ -171,7 +179,8 @@ import Testing
   }
 
   @Test(arguments: ["] ]", "] ] +"])
-  func `with 16 replicas, each row shows the replica's side of the partition`(_ keys: String) throws {
+  func `with 16 replicas, each row shows the replica's side of the partition`(_ keys: String) throws
+  {
     var driver = try ScreenDriver(
       "n=16", "partition R0 R1 R2 R3 R4 R5 R6 R7 | R8 R9 R10 R11 R12 R13 R14 R15")
     driver.keys(keys)
@@ -184,11 +193,11 @@ import Testing
   @Test func `the header shows a partition as it was typed`() throws {
     var driver = try ScreenDriver()
     driver.command("partition R0 R1 alice bob | R2 R3")
-    #expect(driver.picture(100, 28).text.contains("partition R0 R1 alice bob | R2 R3  faulty 0/1"))
+    #expect(driver.render(100, 28).text.contains("partition R0 R1 alice bob | R2 R3  faulty 0/1"))
     driver.command("heal")
     driver.command("delay R2>* 500ms")
     #expect(driver.shows("link R2>* +500ms  faulty 0/1") && driver.shows("+500ms to all"))
     driver.command("heal R2>R0")
-    #expect(driver.picture(160, 45).text.contains("link R2>R1 +500ms, R2>R3 +500ms"))
+    #expect(driver.render(160, 45).text.contains("link R2>R1 +500ms, R2>R3 +500ms"))
   }
 }

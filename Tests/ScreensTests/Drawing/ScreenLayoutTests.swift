@@ -18,15 +18,15 @@ import Testing
     for round in 0..<4 {
       var randomSource = SeededRandom(seed: UInt64(count * 100 + round))
       var driver = try RandomScreens.make(replicas: count, &randomSource)
-      for page in Tab.allCases {
-        for window in RandomScreens.windows {
-          driver.model = RandomScreens.opened(driver.model, page, window, &randomSource)
+      for tab in Tab.allCases {
+        for window in RandomScreens.windowKeys {
+          driver.model = RandomScreens.opened(driver.model, tab, window, &randomSource)
           for _ in 0..<2 {
             let size = Size(
               columns: 1 + randomSource.below(120),
               rows: randomSource.below(3) == 0
                 ? 1 + randomSource.below(17) : 18 + randomSource.below(33))
-            expectValidLayout(driver.model, size, "n=\(count) round \(round) \(page) \(window)")
+            expectValidLayout(driver.model, size, "n=\(count) round \(round) \(tab) \(window)")
           }
         }
       }
@@ -39,41 +39,41 @@ import Testing
     for round in 0..<3 {
       var randomSource = SeededRandom(seed: UInt64(count * 100 + spare * 10 + round))
       var driver = try RandomScreens.make(replicas: count, spare: spare, &randomSource)
-      for page in Tab.allCases {
-        for window in RandomScreens.windows {
+      for tab in Tab.allCases {
+        for window in RandomScreens.windowKeys {
           let machine = randomSource.below(min(count + spare, 10))
           driver.press(.character(Character("\(machine)")))
-          driver.model = RandomScreens.opened(driver.model, page, window, &randomSource)
+          driver.model = RandomScreens.opened(driver.model, tab, window, &randomSource)
           let size = Size(columns: 20 + randomSource.below(120), rows: 10 + randomSource.below(40))
           expectValidLayout(
-            driver.model, size, "n=\(count) spare=\(spare) round \(round) \(page) \(window)")
+            driver.model, size, "n=\(count) spare=\(spare) round \(round) \(tab) \(window)")
         }
       }
     }
   }
 
   @Test(arguments: Tab.allCases)
-  func `tabs draw without overlap at sizes from 1x1 to 120x50`(_ page: Tab) throws {
+  func `tabs draw without overlap at sizes from 1x1 to 120x50`(_ tab: Tab) throws {
     // Six simulations with different faults are used in turn.
     let models = try (0..<6).map { round in
       var randomSource = SeededRandom(seed: UInt64(700 + round))
       let driver = try RandomScreens.make(replicas: [4, 7, 13][round % 3], &randomSource)
-      return RandomScreens.opened(driver.model, page, [], &randomSource)
+      return RandomScreens.opened(driver.model, tab, [], &randomSource)
     }
-    let place = Tab.allCases.firstIndex(of: page) ?? 0
+    let tabIndex = Tab.allCases.firstIndex(of: tab) ?? 0
     for columns in 1...120 {
       // Each tab takes every fifth height, offset by width and tab, so that all tabs together cover
       // every size.
-      for rows in 1...50 where (columns + 2 * rows + place) % 5 == 0 {
+      for rows in 1...50 where (columns + 2 * rows + tabIndex) % 5 == 0 {
         let round = (columns + rows) % models.count
         let (model, size) = (models[round], Size(columns: columns, rows: rows))
-        let name = "seed \(700 + round) \(page) \(columns)x\(rows)"
+        let name = "seed \(700 + round) \(tab) \(columns)x\(rows)"
         // The full layout check runs for only a quarter of the sizes.
         if (columns / 5 + rows) % 4 == 0 {
           expectValidLayout(model, size, name)
         } else {
           #expect(draw(model, size).size == size, "\(name)")
-          if size.columns >= leastSize.columns, size.rows >= leastSize.rows {
+          if size.columns >= minimumScreenSize.columns, size.rows >= minimumScreenSize.rows {
             expectDisjoint(parts(of: model, size), size, name)
           }
         }
@@ -86,9 +86,9 @@ import Testing
     for count in [4, 10, 13] {
       var randomSource = SeededRandom(seed: UInt64(count))
       let driver = try RandomScreens.make(replicas: count, &randomSource)
-      for page in Tab.allCases {
-        let model = RandomScreens.opened(driver.model, page, [], &randomSource)
-        expectValidLayout(model, Size(columns: columns, rows: rows), "n=\(count) \(page)")
+      for tab in Tab.allCases {
+        let model = RandomScreens.opened(driver.model, tab, [], &randomSource)
+        expectValidLayout(model, Size(columns: columns, rows: rows), "n=\(count) \(tab)")
       }
     }
   }
@@ -109,7 +109,7 @@ struct SeededRandom {
 /// clients.
 enum RandomScreens {
   /// The key sequences that open overlay windows; the empty one opens none.
-  static let windows: [[Key]] = [
+  static let windowKeys: [[Key]] = [
     [], [.character("?")], [.character(":"), .character("a")], [.character("k")],
     [.character("b"), .pageDown], [.character("y")], [.character("p")], [.character("v")],
   ]
@@ -144,13 +144,13 @@ enum RandomScreens {
   /// Returns the model with the given tab and window open, and with random focus, zoom and
   /// big-display settings.
   static func opened(
-    _ model: Model, _ page: Tab, _ window: [Key], _ randomSource: inout SeededRandom
+    _ model: Model, _ tab: Tab, _ window: [Key], _ randomSource: inout SeededRandom
   ) -> Model {
     var model = model
     func press(_ key: Key) { _ = model.update(.key(key)) }
     press(.escape)
     press(.escape)
-    press(.character(page.letter))
+    press(.character(tab.letter))
     for _ in 0..<randomSource.below(4) { press(.tab) }
     if randomSource.below(3) == 0 { press(.down) }
     if model.display.isBig != (randomSource.below(4) == 0) {

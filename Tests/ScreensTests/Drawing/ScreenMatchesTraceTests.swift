@@ -16,27 +16,29 @@ import Testing
 
   /// Calls `check` at 80 points of a run with random faults, including past steps and branches,
   /// each at a random screen size.
-  private func walk(
+  private func checkRandomRun(
     _ cluster: String, on tab: String, _ check: (ScreenDriver, String) throws -> Void
   )
     throws
   {
-    let seed = Seeds.chosen ?? UInt64(cluster.count)
+    let seed = Seeds.fromEnvironment ?? UInt64(cluster.count)
     var randomSource = SeededRandom(seed: seed)
     var driver = try ScreenDriver(cluster, "load 400ms")
     if cluster.hasPrefix("spare") { driver.command("request admin members 0: +R4") }
     driver.type(tab)
     let count = driver.model.machineCount
     for _ in 0..<80 {
-      let (one, other) = (randomSource.below(count), randomSource.below(count))
+      let (replica, peer) = (randomSource.below(count), randomSource.below(count))
       let id = driver.model.world.inFlight.last?.id ?? 1
       driver.command(
         randomSource.pick([
-          "crash R\(one / 2)", "restart R\(one / 2)", "equivocate R0", "delay R\(one)>* 300ms",
-          "cut R\(one)>R\(other)",
-          "lose R\(one)<>* 30%", "partition R0 | R1", "heal", "heal", "hold #\(id)", "drop #\(id)",
+          "crash R\(replica / 2)", "restart R\(replica / 2)", "equivocate R0",
+          "delay R\(replica)>* 300ms",
+          "cut R\(replica)>R\(peer)",
+          "lose R\(replica)<>* 30%", "partition R0 | R1", "heal", "heal", "hold #\(id)",
+          "drop #\(id)",
           "duplicate #\(id)",
-          "back 9", "run 700ms", "fire R\(one) view-change",
+          "back 9", "run 700ms", "fire R\(replica) view-change",
         ]))
       if driver.model.overlay != nil { driver.press(.escape) }
       driver.press(.step, times: randomSource.below(4 * count))
@@ -50,20 +52,20 @@ import Testing
 
   @Test(arguments: clusters)
   func `the phase shown for each replica matches its state`(_ cluster: String) throws {
-    var seen: Set<String> = []
-    try walk(cluster, on: "") { driver, context in
-      let (world, n) = (driver.model.world, driver.scene.discussedSequence)
-      let (picture, all) = (draw(driver.model, driver.size), parts(of: driver.model, driver.size))
+    var phasesSeen: Set<String> = []
+    try checkRandomRun(cluster, on: "") { driver, context in
+      let (world, n) = (driver.model.world, driver.scene.focusedSequence)
+      let (screen, panes) = (draw(driver.model, driver.size), parts(of: driver.model, driver.size))
       let phases = Milestone.all(in: world.settings.protocol)
       for id in world.machines where !world.isFaulty(id) && world.lastSequence > .zero {
-        var rows = picture.lines(of: try #require(all.first { $0.name == "\(id)" }).region)
+        var rows = screen.lines(of: try #require(panes.first { $0.name == "\(id)" }).region)
         if rows.count > 1 {
           // A card has one row for everything up to a stable checkpoint.
           guard n > world.latestStableCheckpoint else { continue }
           let section = rows.map { String($0.dropFirst().dropLast()) }.prefix {
             !$0.hasPrefix(" log ")
           }.drop { !$0.hasPrefix("\(n.number) ") }
-          try #require(!section.isEmpty, "\(context): seq \(n) is hidden\n\(picture.text)")
+          try #require(!section.isEmpty, "\(context): seq \(n) is hidden\n\(screen.text)")
           rows = Array(
             section.prefix(1) + section.dropFirst().prefix(1).filter { $0.first?.isNumber == false }
           )
@@ -71,14 +73,14 @@ import Testing
         let words = rows.joined(separator: " ").replacing("was prepared", with: "").replacing(
           "pre-prep.", with: "pre-prepared"
         ).split(separator: " ").map(String.init)
-        let reached = phases.last { world.hasReached($0, n, at: id) }.map { [$0.word] } ?? []
+        let reached = phases.last { world.hasReached($0, n, at: id) }.map { [$0.name] } ?? []
         #expect(
-          words.filter(phases.map(\.word).contains) == reached, "\(context), \(id)\n\(picture.text)"
+          words.filter(phases.map(\.name).contains) == reached, "\(context), \(id)\n\(screen.text)"
         )
-        seen.formUnion(reached)
+        phasesSeen.formUnion(reached)
       }
     }
-    #expect(!seen.isEmpty)
+    #expect(!phasesSeen.isEmpty)
   }
 
   @Test(arguments: clusters)
@@ -86,42 +88,43 @@ import Testing
     _ cluster: String
   ) throws {
     var (drawn, inPlace) = (0, 0)
-    try walk(cluster, on: "N") { driver, context in
-      let (network, picture, world) = (
+    try checkRandomRun(cluster, on: "N") { driver, context in
+      let (network, screen, world) = (
         driver.network, draw(driver.model, driver.size), driver.model.world
       )
       let ids = network.labels.flatMap(\.messages).map(\.id)
       let counted =
-        picture.text.firstMatch(of: #/\+(\d+) more in flight/#).flatMap { Int($0.1) } ?? 0
+        screen.text.firstMatch(of: #/\+(\d+) more in flight/#).flatMap { Int($0.1) } ?? 0
       #expect(
         Set(ids).count == ids.count && Set(ids).isSubset(of: world.inFlight.map(\.id)), "\(context)"
       )
       #expect(ids.count + counted == world.inFlight.count, "\(context)")
       let regions = network.labels.map(\.region) + network.layout.nodes.map(\.region)
-      for (index, one) in regions.enumerated() {
+      for (index, region) in regions.enumerated() {
         #expect(
-          regions[..<index].allSatisfy { $0.intersection(one).isEmpty },
-          "\(context)\n\(picture.text)")
+          regions[..<index].allSatisfy { $0.intersection(region).isEmpty },
+          "\(context)\n\(screen.text)")
       }
       for label in network.labels {
         guard let first = label.messages.first else { continue }
-        let text = picture.lines(of: label.region)[0]
+        let text = screen.lines(of: label.region)[0]
         #expect(
           text.contains(first.message.kind.rawValue)
-            || first.isHeld && text.contains("held \(first.message.kind.short)"), "\(context)")
+            || first.isHeld && text.contains("held \(first.message.kind.abbreviation)"),
+          "\(context)")
         #expect(
           text.contains("+\(label.messages.count - 1)") == (label.messages.count > 1), "\(context)")
         guard let due = first.due, due > first.sent else { continue }
         let link = try #require(network.layout.links.first { $0.pair == label.pair }).segment
         let (start, end) = first.from < first.to ? (link.start, link.end) : (link.end, link.start)
-        let (gone, whole) = (
+        let (elapsed, latency) = (
           world.now.microseconds - first.sent.microseconds,
           due.microseconds - first.sent.microseconds
         )
         // A label whose position is occupied is moved along its link.
         if (label.region.x - 1...label.region.endX).contains(
-          start.x + (end.x - start.x) * gone / whole),
-          abs(label.region.y - start.y - (end.y - start.y) * gone / whole) <= 2
+          start.x + (end.x - start.x) * elapsed / latency),
+          abs(label.region.y - start.y - (end.y - start.y) * elapsed / latency) <= 2
         {
           inPlace += 1
         }
@@ -132,19 +135,23 @@ import Testing
   }
 
   @Test(arguments: clusters)
-  func `every diagram arrow matches a traced message, however the step was reached`(_ cluster: String)
+  func `every diagram arrow matches a traced message, however the step was reached`(
+    _ cluster: String
+  )
     throws
   {
     var arrows = 0
-    try walk(cluster, on: "D") { driver, context in
+    try checkRandomRun(cluster, on: "D") { driver, context in
       let (history, diagram) = (driver.model.history, driver.model.shownDiagram)
       #expect(diagram.arrows == Model(history: history).shownDiagram.arrows, "\(context)")
-      guard let start = diagram.arrows.first?.sent else { return }
+      guard let start = diagram.arrows.first?.sendTime else { return }
       var trace: [Int: [TraceEvent]] = [:]
       history.visit(0...history.step) { event in
         guard let time = event.first?.time, time >= start else { return }
         for traceEvent in event {
-          if let id = traceEvent.kind.copy?.id { trace[id, default: []].append(traceEvent) }
+          if let id = traceEvent.kind.messageWithID?.id {
+            trace[id, default: []].append(traceEvent)
+          }
         }
       }
       for arrow in diagram.arrows {
@@ -152,14 +159,14 @@ import Testing
         switch events[0].kind {
         case .send(_, arrow.message, arrow.from, arrow.to, _),
           .duplicate(_, _, arrow.message, arrow.from, arrow.to, _):
-          #expect(events[0].time == arrow.sent)
+          #expect(events[0].time == arrow.sendTime)
         default: Issue.record("\(context): #\(arrow.id) was not sent so")
         }
         switch events.last?.kind {
-        case .receive(_, _, _, _, let finding):
-          #expect(arrow.fate == .judged(finding) && arrow.arrival == events.last?.time)
-        case .drop(_, _, _, _, let loss): #expect(arrow.fate == .lost(loss))
-        default: #expect(arrow.fate.isPending)
+        case .receive(_, _, _, _, let result):
+          #expect(arrow.status == .judged(result) && arrow.arrival == events.last?.time)
+        case .drop(_, _, _, _, let loss): #expect(arrow.status == .lost(loss))
+        default: #expect(arrow.status.isPending)
         }
         arrows += 1
       }
@@ -169,23 +176,24 @@ import Testing
 
   @Test(arguments: clusters.filter { $0 != "n=16" })
   func `housekeeping changes no protocol state`(_ cluster: String) throws {
-    var passed = 0
-    try walk(cluster, on: "") { driver, context in
+    var housekeepingSteps = 0
+    try checkRandomRun(cluster, on: "") { driver, context in
       var history = driver.model.history
       for _ in 0..<20 where history.world.next != nil {
         let before = history.world
         try history.advance()
         guard history.isAfterHousekeeping else { continue }
-        passed += 1
+        housekeepingSteps += 1
         let isSame =
           before.summaries == history.world.summaries
           && zip(before.replicas, history.world.replicas).allSatisfy {
             $0.log == $1.log && $0.viewChanges == $1.viewChanges && $0.checkpoints == $1.checkpoints
               && $0.waiting.map(\.request) == $1.waiting.map(\.request)
           } && before.clients.map(\.replies) == history.world.clients.map(\.replies)
-        #expect(isSame, "\(context): \(history.recent.last?.map(before.formatter.plain) ?? [])")
+        #expect(
+          isSame, "\(context): \(history.recentEvents.last?.map(before.formatter.plain) ?? [])")
       }
     }
-    #expect(passed > 10)
+    #expect(housekeepingSteps > 10)
   }
 }

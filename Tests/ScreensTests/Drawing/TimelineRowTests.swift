@@ -65,20 +65,22 @@ import Testing
     var driver = try ScreenDriver()
     driver.press(.step, times: 8)
     driver.press(.stepBack, times: 4)
-    try driver.note("look here")
+    try driver.addNote("look here")
     driver.press(.character("c"))
     // A fork and a note after step 5, a fault at step 6.
     driver.press(.home, .home)
     let row = driver.timeline(60, 18)
     #expect(row.contains("\"") && !row.contains("┬"), "\(row)")
     driver.press(.step, times: 5)
-    try driver.note("")
+    try driver.addNote("")
     driver.press(.home, .home)
     #expect(driver.timeline(60, 18).contains("┬"), "\(driver.timeline(60, 18))")
   }
 
   @Test(arguments: PictureTests.sizes + [(60, 18)])
-  func `clicking the timeline bar jumps to that step, and dragging scrubs`(_ columns: Int, _ rows: Int) throws {
+  func `clicking the timeline bar jumps to that step, and dragging scrubs`(
+    _ columns: Int, _ rows: Int
+  ) throws {
     var driver = try GoldenState.changed.driver()
     driver.resize(columns, rows)
     let end = driver.model.history.end
@@ -133,22 +135,22 @@ import Testing
   func `< and > move by one timeline cell, at least one step, and reach both ends`(
     _ columns: Int, _ rows: Int
   ) throws {
-    for long in [false, true] {
-      var driver = long ? try GoldenState.changed.driver() : try ScreenDriver()
-      if !long { driver.press(.step, times: 5) }
+    for isLongRun in [false, true] {
+      var driver = isLongRun ? try GoldenState.changed.driver() : try ScreenDriver()
+      if !isLongRun { driver.press(.step, times: 5) }
       driver.resize(columns, rows)
       driver.press(.home, .home)
       let end = driver.model.history.end
-      var seen = [0]
-      while let last = seen.last, last < end {
+      var visitedSteps = [0]
+      while let last = visitedSteps.last, last < end {
         driver.press(.character(">"))
         try #require(driver.model.history.step > last)
-        seen.append(driver.model.history.step)
+        visitedSteps.append(driver.model.history.step)
       }
-      #expect(long ? seen.count <= end : seen.count == end + 1)
+      #expect(isLongRun ? visitedSteps.count <= end : visitedSteps.count == end + 1)
       driver.press(.character(">"))
       #expect(driver.shows("this is the last step simulated so far"))
-      for step in seen.dropLast().reversed() {
+      for step in visitedSteps.dropLast().reversed() {
         driver.press(.character("<"))
         #expect(driver.model.history.step == step)
       }

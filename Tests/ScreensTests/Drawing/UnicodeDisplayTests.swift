@@ -20,14 +20,14 @@ import Testing
   }
 
   @Test(arguments: Tab.allCases)
-  func `Unicode text is drawn intact on every tab`(page: Tab) throws {
+  func `Unicode text is drawn intact on every tab`(tab: Tab) throws {
     var driver = try driver()
-    if driver.model.tab != page { driver.press(.character(page.letter)) }
-    try expectGolden(driver.picture(80, 24), "texts-\(page.word)-80x24")
+    if driver.model.tab != tab { driver.press(.character(tab.letter)) }
+    try expectGolden(driver.render(80, 24), "texts-\(tab.word)-80x24")
     driver.press(.character(" "))
-    #expect(driver.inASCII.picture(80, 24).isASCII)
+    #expect(driver.inASCII.render(80, 24).isASCII)
     for columns in [60, 61, 83, 110] {
-      for row in driver.picture(columns, 30).portable.text.split(separator: "\n") {
+      for row in driver.render(columns, 30).portable.text.split(separator: "\n") {
         #expect(String(row).columns <= columns, "\(columns): \(row)")
       }
     }

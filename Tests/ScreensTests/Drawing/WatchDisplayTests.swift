@@ -12,11 +12,11 @@ import Testing
       (1...driver.model.history.end).first {
         driver.model.history.world(at: $0).replicas[1].view == View(1)
       }.map { driver.model.history.world(at: $0).now.microseconds })
-    let told = "R1 view  1 since \((time + 5_000) / 1_000_000)."
-    for page in "CLQVRTS" {
-      driver.press(.character(page))
+    let expectedText = "R1 view  1 since \((time + 5_000) / 1_000_000)."
+    for tabLetter in "CLQVRTS" {
+      driver.press(.character(tabLetter))
       for (columns, rows) in [(80, 24), (120, 36)] {
-        #expect(driver.picture(columns, rows).text.contains(told), "\(page)")
+        #expect(driver.render(columns, rows).text.contains(expectedText), "\(tabLetter)")
       }
     }
     driver.press(.character("C"), .home, .home)
@@ -25,11 +25,13 @@ import Testing
     #expect(!driver.shows("0 since 0.00"))
   }
 
-  @Test func `at most four values can be watched, and a short screen counts the hidden ones`() throws {
+  @Test func `at most four values can be watched, and a short screen counts the hidden ones`()
+    throws
+  {
     var driver = try ScreenDriver()
     for index in 0..<4 { driver.command("watch R\(index) executed") }
     #expect(driver.shows("+2 more"))
-    #expect(driver.picture(120, 36).text.contains("R3 executed"))
+    #expect(driver.render(120, 36).text.contains("R3 executed"))
     driver.command("watch R0 view")
     #expect(driver.shows("you cannot watch more than 4 values"))
   }
@@ -42,16 +44,17 @@ import Testing
     #expect(driver.shows("Values of R2") && driver.shows("status"))
     let end = driver.model.history.step
     driver.press(.down, .left)
-    let changed = driver.model.history.step
-    #expect(changed < end && driver.model.world.replicas[2].view == View(1))
-    #expect(driver.model.history.world(at: changed - 1).replicas[2].view == View(0))
+    let changeStep = driver.model.history.step
+    #expect(changeStep < end && driver.model.world.replicas[2].view == View(1))
+    #expect(driver.model.history.world(at: changeStep - 1).replicas[2].view == View(0))
     driver.press(.left)
-    #expect(driver.shows("the watched value did not change before step \(changed)"))
+    #expect(driver.shows("the watched value did not change before step \(changeStep)"))
     driver.press(.home, .enter, .escape)
-    #expect(driver.model.history.watched == [WatchExpression(ReplicaID(2), .status)])
+    #expect(driver.model.history.watchExpressions == [WatchExpression(ReplicaID(2), .status)])
   }
 
-  @Test func `the ' key in the Why window shows the phase of the selected sequence number`() throws {
+  @Test func `the ' key in the Why window shows the phase of the selected sequence number`() throws
+  {
     var driver = try ScreenDriver()
     driver.command("run until alice/1 accepted")
     driver.command("request alice append x b")
@@ -67,21 +70,21 @@ import Testing
   func `the ! key lists the invariants and jumps to the step of a violation`() throws {
     var driver = try ScreenDriver()
     driver.press(.character("!"))
-    let text = driver.picture(100, 40).text
+    let text = driver.render(100, 40).text
     for invariant in driver.model.world.invariants { #expect(text.contains("\(invariant.name) ")) }
     #expect(!text.contains("violated at"))
     // In this demo a request executes as soon as it is prepared, and a later view assigns its
     // sequence number differently.
     var forked = try ScreenDriver(lesson: Demo.lesson("rules/committed"))
     forked.press(.character(" "), times: 9)
-    let violated = try #require(
+    let violationStep = try #require(
       (1...forked.model.history.end).first {
         forked.model.history.marks(of: $0).contains(.violation)
       })
     forked.press(.character("!"))
-    #expect(forked.picture(100, 40).text.contains("violated at step \(violated)"))
-    let place = try #require(Invariant.allCases.firstIndex(of: .agreement))
-    forked.press(.down, times: place)
+    #expect(forked.render(100, 40).text.contains("violated at step \(violationStep)"))
+    let index = try #require(Invariant.allCases.firstIndex(of: .agreement))
+    forked.press(.down, times: index)
     forked.press(.left)
     #expect(forked.model.history.marks(of: forked.model.history.step).contains(.violation))
     #expect(forked.model.world.holds(.violated(.agreement)))
@@ -92,11 +95,11 @@ import Testing
 
   @Test func `the Home key goes to the step where the session opened, then to step 0`() throws {
     var driver = try ScreenDriver()
-    let opened = driver.model.history.step
-    try #require(opened > 0)
+    let openingStep = driver.model.history.step
+    try #require(openingStep > 0)
     driver.press(.step, times: 9)
     driver.press(.home)
-    #expect(driver.model.history.step == opened)
+    #expect(driver.model.history.step == openingStep)
     driver.press(.home)
     #expect(driver.model.history.step == 0)
     driver.press(.home)

@@ -9,12 +9,14 @@ import Testing
 @Suite struct `Questions that students ask in a lecture` {
   struct Question: CustomTestStringConvertible {
     let testDescription: String
-    let budget: Int
+    let maxKeyPresses: Int
     let keys: String
     let answer: [String]
 
-    init(_ text: String, within budget: Int = 20, _ keys: String, _ answer: String...) {
-      (testDescription, self.budget, self.keys, self.answer) = (text, budget, keys, answer)
+    init(_ text: String, within maxKeyPresses: Int = 20, _ keys: String, _ answer: String...) {
+      (testDescription, self.maxKeyPresses, self.keys, self.answer) = (
+        text, maxKeyPresses, keys, answer
+      )
     }
   }
 
@@ -95,12 +97,14 @@ import Testing
     Question(
       "What if quorums were smaller?", "R q u o enter C e ] ] ] } }", "RULE OFF", "VIOLATED"),
   ])
-  func `each student question is answered within its limit of key presses`(_ question: Question) throws {
+  func `each student question is answered within its limit of key presses`(_ question: Question)
+    throws
+  {
     var driver = try ScreenDriver("")
-    #expect(driver.keys(question.keys) <= question.budget && !question.keys.contains(":"))
+    #expect(driver.keys(question.keys) <= question.maxKeyPresses && !question.keys.contains(":"))
     let screen = driver.text.replacing(#/[┏┓┌┐━┆]/#, with: " ")
     for words in question.answer {
-      #expect(screen.told(words), "\(words) is not on\n\(driver.text)")
+      #expect(screen.containsWords(words), "\(words) is not on\n\(driver.text)")
     }
   }
 

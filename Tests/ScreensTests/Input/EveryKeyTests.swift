@@ -6,7 +6,7 @@ import Testing
 
 @Suite struct `Every key has an effect or shows a notice` {
   /// Varied simulation states, each with the commands that produce it.
-  private static let scenes: [(name: String, lines: [String])] = [
+  private static let states: [(name: String, lines: [String])] = [
     ("the start", []),
     ("amid a request", ["step 9"]),
     ("in the past", ["step 9", "back 4"]),
@@ -31,28 +31,28 @@ import Testing
 
   @Test(arguments: 0..<7)
   func `every key on every tab has an effect or explains why not`(_ index: Int) throws {
-    let scene = Self.scenes[index]
-    let start = try driver(scene.lines)
-    for page in Tab.allCases {
-      var shown = start
-      if page != shown.model.tab {
-        shown.press(.character(page.letter))
-        #expect(shown.model.tab == page)
+    let state = Self.states[index]
+    let start = try driver(state.lines)
+    for tab in Tab.allCases {
+      var tabDriver = start
+      if tab != tabDriver.model.tab {
+        tabDriver.press(.character(tab.letter))
+        #expect(tabDriver.model.tab == tab)
       }
       // A search is the same on every tab, so it runs to its end on only one of them.
-      shown.model.pending.runsWorkInSlices = page != .cluster
-      let before = shown.picture(120, 40)
+      tabDriver.model.pending.runsWorkInSlices = tab != .cluster
+      let before = tabDriver.render(120, 40)
       for entry in KeyTable.table {
         // Escape is exempt, because it does nothing when there is nothing to close.
         for key in entry.keys where key != .escape {
-          var driver = shown
+          var driver = tabDriver
           let response = driver.press(key)
           // Any key clears the previous notice; that alone does not count as a response.
-          let isSame = driver.picture(120, 40) == before
+          let isSame = driver.render(120, 40) == before
           #expect(
             response != .none || driver.model.notice != nil || !isSame
               || driver.model.overlay != nil,
-            "\(key) (\(entry.hint)) on the page \(page), \(scene.name)")
+            "\(key) (\(entry.hint)) on the page \(tab), \(state.name)")
         }
       }
     }
@@ -60,12 +60,12 @@ import Testing
 
   @Test(arguments: 0..<7)
   func `the keys of a presentation remote never quit or discard history`(_ index: Int) throws {
-    let scene = Self.scenes[index]
-    var driver = try driver(scene.lines)
-    let known = driver.model.history.branches.map(\.end)
+    let state = Self.states[index]
+    var driver = try driver(state.lines)
+    let endsBefore = driver.model.history.branches.map(\.end)
     let keys: [Key] = [.pageUp, .pageDown, .character("."), .function(5), .escape]
-    for page in Tab.allCases {
-      driver.press(.escape, .escape, .character(page.letter))
+    for tab in Tab.allCases {
+      driver.press(.escape, .escape, .character(tab.letter))
       // Press the remote's keys in varying order.
       for pair in 0..<keys.count * keys.count {
         let key = keys[pair.isMultiple(of: 2) ? pair / keys.count : pair % keys.count]
@@ -74,7 +74,8 @@ import Testing
       }
     }
     // No branch was added, removed or shortened.
-    let now = driver.model.history.branches.map(\.end)
-    #expect(now.count == known.count && zip(known, now).allSatisfy { $0 <= $1 })
+    let endsAfter = driver.model.history.branches.map(\.end)
+    #expect(
+      endsAfter.count == endsBefore.count && zip(endsBefore, endsAfter).allSatisfy { $0 <= $1 })
   }
 }

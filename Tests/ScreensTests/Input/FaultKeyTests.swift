@@ -28,7 +28,9 @@ import Testing
   }
 
   @Test(arguments: ["", "n=7", "protocol=vr", "protocol=paxos"], [0, 1, 4, 9, 22, 200])
-  func `the e key leads to an equivocation, whenever it is pressed`(_ cluster: String, _ steps: Int) throws {
+  func `the e key leads to an equivocation, whenever it is pressed`(_ cluster: String, _ steps: Int)
+    throws
+  {
     var driver = try ScreenDriver(cluster)
     driver.press(.step, times: steps)
     driver.type("e")
@@ -64,7 +66,8 @@ import Testing
     }
   }
 
-  @Test func `after a primary crash, playback reaches the new view in about eight seconds`() throws {
+  @Test func `after a primary crash, playback reaches the new view in about eight seconds`() throws
+  {
     var driver = try ScreenDriver("")
     driver.type("c ")
     #expect((7...9).contains(driver.seconds { $0.model.world.hasChangedView }))
@@ -89,8 +92,7 @@ import Testing
     #expect(driver.shows(phase) && driver.shows("too few correct replicas agree"))
   }
 
-  @Test func `stepping stops at a redundant COMMIT that makes a Paxos leader step down`() throws
-  {
+  @Test func `stepping stops at a redundant COMMIT that makes a Paxos leader step down`() throws {
     var driver = try ScreenDriver(
       "protocol=paxos", "run 1s", "cut R1>R0", "cut R0>*", "fire R1 view-change", "run 300ms",
       "heal R1>R0")
@@ -108,7 +110,8 @@ import Testing
     var idle = try ScreenDriver("protocol=paxos", "crash R0", "run 4s")
     idle.press(.right)
     #expect(
-      idle.model.playback.skipped > 0 && idle.model.world.now < Instant(microseconds: 30_000_000))
+      idle.model.playback.skippedEventCount > 0
+        && idle.model.world.now < Instant(microseconds: 30_000_000))
   }
 
   @Test(arguments: [
@@ -119,21 +122,23 @@ import Testing
     ("crash R0;crash R1;run 6s", "1 more VIEW-CHANGE at R2; type :restart R1"),
     ("delay R0>R3 500ms;run 500ms", "R3 to execute seq 1; PRE-PREPARE from R0 reaches R3"),
   ])
-  func `the status line names what the cluster is waiting for`(_ commands: String, _ words: String) throws {
+  func `the status line names what the cluster is waiting for`(_ commands: String, _ words: String)
+    throws
+  {
     var driver = try ScreenDriver("")
     for line in commands.split(separator: ";") { driver.command(String(line)) }
-    let awaited = driver.model.commentary.awaited[0]
+    let awaited = driver.model.commentary.waitingTexts[0]
     #expect(awaited.hasPrefix("Waiting for " + words))
   }
 
   @Test func `key bindings from older settings files still work, without a warning`() throws {
-    let wishes = DisplayPreferences(
+    let preferences = DisplayPreferences(
       parsing: "key N step\nkey D back\nkey l request\nkey \"#\" crash\n")
     #expect(
-      wishes.parseErrors.isEmpty
+      preferences.parseErrors.isEmpty
         && DisplayPreferences(parsing: "key h help\nkey l drop\n").parseErrors.isEmpty)
     var driver = try ScreenDriver("")
-    driver.model.applyPreferences(wishes)
+    driver.model.applyPreferences(preferences)
     driver.type("#NND")
     #expect(
       driver.model.tab == .cluster && driver.model.history.step == 3
@@ -152,7 +157,9 @@ import Testing
     ("misbehave R1 forge-sender R2", "in the name of R2"),
     ("misbehave R1 lie-to-clients", "sends REPLY \"LIE\" to alice"),
   ])
-  func `the commentary describes what a Byzantine replica actually sent`(_ command: String, _ words: String) throws {
+  func `the commentary describes what a Byzantine replica actually sent`(
+    _ command: String, _ words: String
+  ) throws {
     var driver = try ScreenDriver("", command)
     for _ in 0..<30 where !driver.words(of: "commentary").contains(words) { driver.press(.right) }
     #expect(driver.words(of: "commentary").contains(words) && !driver.shows("proposes"))

@@ -20,17 +20,17 @@ import Testing
 
   @Test func `a request goes through its phases in a few presses, and back again`() throws {
     var driver = try ScreenDriver()
-    var pictures: [String] = []
+    var screens: [String] = []
     while driver.model.world.clients[0].accepted == nil {
-      pictures.append(driver.page)
+      screens.append(driver.textWithoutTimeline)
       driver.press(.character("]"))
-      try #require(pictures.count < 12)
+      try #require(screens.count < 12)
     }
-    #expect((4...6).contains(pictures.count), "\(pictures.count) presses")
+    #expect((4...6).contains(screens.count), "\(screens.count) presses")
     // Sending the request is not a phase, so going back stops at the first phase.
-    for picture in pictures.dropFirst().reversed() {
+    for screen in screens.dropFirst().reversed() {
       driver.press(.character("["))
-      #expect(driver.page == picture)
+      #expect(driver.textWithoutTimeline == screen)
     }
     driver.press(.character("["))
     #expect(driver.shows("no matching event occurred before step"))
@@ -85,7 +85,7 @@ import Testing
     var driver = try ScreenDriver()
     driver.press(.right, .down, .down, .character("M"))
     #expect(driver.model.tab == .message && driver.shows("PRE-PREPARE v0 seq 1"))
-    #expect(driver.picture(80, 40).text.contains("is signed with R0's key"))
+    #expect(driver.render(80, 40).text.contains("is signed with R0's key"))
     driver.press(.escape, .character("x"))
     #expect(driver.model.world.inFlight.count == 2)
     driver.press(.down, .character("g"))
@@ -137,7 +137,7 @@ import Testing
     let before = driver.text
     #expect(driver.model.update(.paste("qqq")) == .none)
     #expect(driver.text == before)
-    for key: Key in [.function(12), .insertLike, .delete, .control("z")] { driver.press(key) }
+    for key: Key in [.function(12), .unbound, .delete, .control("z")] { driver.press(key) }
     driver.press(.character("9"))
     #expect(driver.shows("there is no R9"))
   }
@@ -198,7 +198,7 @@ import Testing
     driver.press(.right, .right)
     driver.press(.character(" "))
     #expect(
-      driver.text.told(
+      driver.text.containsWords(
         "the lesson continues on branch request-bob; your changes are on main (press o to switch)"))
     #expect(driver.shows("2/2 Two. Three.") && driver.model.history.branches.count == 2)
     // If two stops are at the same step, the lesson shows the one that was navigated to.
@@ -209,8 +209,7 @@ import Testing
   }
 
   @Test
-  func `the help window blocks other keys, and Esc returns to the Cluster tab`() throws
-  {
+  func `the help window blocks other keys, and Esc returns to the Cluster tab`() throws {
     var driver = try ScreenDriver()
     driver.press(.character("T"))
     #expect(driver.model.tab == .timeline)
@@ -245,7 +244,7 @@ import Testing
         for key in entry.keys {
           driver.press(key)
           if driver.model.isPromptOpen { driver.press(.escape) }
-          _ = driver.picture(60 + round * 13, 18 + round * 5)
+          _ = driver.render(60 + round * 13, 18 + round * 5)
         }
       }
     }
@@ -256,5 +255,5 @@ import Testing
 
 extension Key {
   /// A key with no binding.
-  fileprivate static var insertLike: Key { .function(24) }
+  fileprivate static var unbound: Key { .function(24) }
 }

@@ -10,8 +10,8 @@ import Testing
     var driver = try GoldenState.changing.driver()
     driver.resize(columns, rows)
     for index in [2, 0, 3, 1] {
-      let place = try #require(driver.place(of: "R\(index)"))
-      driver.click(place)
+      let position = try #require(driver.firstPosition(of: "R\(index)"))
+      driver.click(position)
       #expect(driver.model.replica == ReplicaID(index) && driver.model.cursor.focus == .replicas)
     }
   }
@@ -22,8 +22,8 @@ import Testing
     driver.resize(columns, rows)
     if rows < 44 { driver.type("#") }
     for envelope in driver.model.world.inFlight.prefix(3).reversed() {
-      guard let place = driver.place(of: "#\(envelope.id) ") else { continue }
-      driver.click(place)
+      guard let position = driver.firstPosition(of: "#\(envelope.id) ") else { continue }
+      driver.click(position)
       #expect(driver.model.cursor.focus == .messages && driver.model.cursor.message == envelope.id)
     }
     #expect(driver.model.cursor.focus == .messages)
@@ -33,14 +33,14 @@ import Testing
     var driver = try ScreenDriver()
     driver.resize(100, 24)
     let step = driver.model.history.step
-    driver.click(try #require(driver.place(of: "step", row: 23)))
+    driver.click(try #require(driver.firstPosition(of: "step", row: 23)))
     #expect(driver.model.history.step == step + 1)
-    driver.click(try #require(driver.place(of: "back", row: 23)))
+    driver.click(try #require(driver.firstPosition(of: "back", row: 23)))
     #expect(driver.model.history.step == step)
-    let help = try #require(driver.place(of: "help", row: 23))
+    let help = try #require(driver.firstPosition(of: "help", row: 23))
     driver.click(help)
     #expect(driver.model.shown(HelpWindow.self)?.scroll == 0)
-    let quit = try #require(driver.place(of: "quit", row: 23))
+    let quit = try #require(driver.firstPosition(of: "quit", row: 23))
     #expect(driver.click(quit) == .none)
     #expect(driver.click(quit) == .quit)
   }
@@ -63,7 +63,7 @@ import Testing
               "\(x),\(y) at \(columns)x\(rows) after \(keys): \(clicked.model.tab)")
           }
         }
-        _ = driver.picture(columns, rows)
+        _ = driver.render(columns, rows)
       }
     }
   }
@@ -77,7 +77,7 @@ extension ScreenDriver {
 
   /// Returns the position of the first occurrence of `text` below the header, optionally within one
   /// row.
-  fileprivate func place(of text: String, row: Int? = nil) -> Position? {
+  fileprivate func firstPosition(of text: String, row: Int? = nil) -> Position? {
     let rows = draw(model, size).text.split(separator: "\n", omittingEmptySubsequences: false)
     for (y, line) in rows.enumerated() where y > 0 && (row ?? y) == y {
       let start = line.indices.first { line[$0...].hasPrefix(text) }

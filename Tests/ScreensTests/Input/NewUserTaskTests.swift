@@ -8,19 +8,19 @@ import Testing
 /// Each task is done with only the keys that the screen mentions, and the final screen must match
 /// the replicas' state.
 @Suite struct `Tasks of a new user who knows the PBFT paper` {
-  private func replica(_ driver: ScreenDriver, _ number: Int) -> Replica {
-    driver.model.world.replicas[number]
+  private func replica(_ driver: ScreenDriver, _ index: Int) -> Replica {
+    driver.model.world.replicas[index]
   }
 
   /// Formats an instant as the screen does: in seconds with two decimals, such as `2.19`.
-  private func time(_ instant: Instant) -> String {
+  private func formattedTime(_ instant: Instant) -> String {
     let hundredths = (instant.microseconds + 5_000) / 10_000
     return "\(hundredths / 100).\(hundredths % 100 < 10 ? "0" : "")\(hundredths % 100)"
   }
 
-  private func timer(_ driver: ScreenDriver, of number: Int) -> PendingTimer? {
+  private func timer(_ driver: ScreenDriver, of index: Int) -> PendingTimer? {
     driver.model.world.pendingTimers.first {
-      $0.owner == .replica(ReplicaID(number)) && $0.name == .viewChange
+      $0.owner == .replica(ReplicaID(index)) && $0.name == .viewChange
     }
   }
 
@@ -28,7 +28,7 @@ import Testing
     throws
   {
     var driver = try ScreenDriver()
-    #expect(driver.picture(120, 36).text.contains("] phase") && driver.shows("→ step"))
+    #expect(driver.render(120, 36).text.contains("] phase") && driver.shows("→ step"))
     var presses = 0
     while !driver.shows("got the result"), presses < 20 {
       driver.press(.character("]"))
@@ -36,7 +36,7 @@ import Testing
     }
     // Each press of ] stops at the next new phase, and finally where the client accepts the result.
     #expect(driver.shows("alice got the result \"a\""), "\(presses) times ]:\n\(driver.text)")
-    for number in 0..<4 { #expect(replica(driver, number).lastExecuted == SequenceNumber(1)) }
+    for index in 0..<4 { #expect(replica(driver, index).lastExecuted == SequenceNumber(1)) }
     #expect(driver.text.split(separator: "executed ✓").count == 5, "\(driver.text)")
     driver.press(.character("]"))
     #expect(
@@ -65,9 +65,10 @@ import Testing
     while replica(driver, 3).log[SequenceNumber(2)]?.prePrepare == nil { driver.press(.right) }
     driver.press(.character("y"), .down)
     let slot = try #require(replica(driver, 3).log[SequenceNumber(2)])
-    let have = slot.matchingPrepares(in: replica(driver, 3).settings)
-    #expect(have < 2 && driver.shows("Why R3 has not prepared seq 2"), "\(driver.text)")
-    #expect(driver.shows("R3 has \(have) of 2 required PREPAREs for seq 2"), "\(driver.text)")
+    let prepareCount = slot.matchingPrepares(in: replica(driver, 3).settings)
+    #expect(prepareCount < 2 && driver.shows("Why R3 has not prepared seq 2"), "\(driver.text)")
+    #expect(
+      driver.shows("R3 has \(prepareCount) of 2 required PREPAREs for seq 2"), "\(driver.text)")
   }
 
   @Test func `after a primary crash, the View change tab shows the backups' timers`() throws {
@@ -75,17 +76,18 @@ import Testing
     driver.press(.step, times: 4)
     driver.press(.character("c"))
     #expect(driver.model.world.isCrashed(ReplicaID(0)))
-    #expect(driver.shows("R0 crashed") && driver.text.told("press c to restart it"))
+    #expect(driver.shows("R0 crashed") && driver.text.containsWords("press c to restart it"))
     driver.press(.character("V"))
-    for number in 1...3 {
-      guard let timer = timer(driver, of: number) else { continue }
+    for index in 1...3 {
+      guard let timer = timer(driver, of: index) else { continue }
       #expect(
-        driver.text.contains(try Regex("R\(number) (★ )?not yet +times out in ■")), "\(driver.text)"
+        driver.text.contains(try Regex("R\(index) (★ )?not yet +times out in ■")), "\(driver.text)"
       )
       var details = driver
-      details.keys("\(number) enter enter")
+      details.keys("\(index) enter enter")
       details.expect(
-        "R\(number) is a backup in view 0; its timer for alice/1 expires at \(time(timer.due))")
+        "R\(index) is a backup in view 0; its timer for alice/1 expires at \(formattedTime(timer.due))"
+      )
     }
     #expect((1...3).contains { timer(driver, of: $0) != nil })
   }
@@ -101,13 +103,15 @@ import Testing
     let line = try #require(
       driver.text.split(separator: "\n").first { $0.hasPrefix(" Waiting for ") })
     #expect(line.contains("primary R0 has crashed"), "\(line)")
-    #expect(line.contains("times out") && line.contains("\(time(first.due)) s"), "\(line)")
+    #expect(line.contains("times out") && line.contains("\(formattedTime(first.due)) s"), "\(line)")
     #expect(!line.contains("…") && !line.contains("restart"), "\(line)")
     // The status line also fits when two requests are pending.
     driver.press(.character("n"), .right)
-    let both = try #require(
+    let lineWithTwoRequests = try #require(
       driver.text.split(separator: "\n").first { $0.hasPrefix(" Waiting for ") })
-    #expect(driver.words(of: "clients").contains("bob") && !both.contains("…"), "\(both)")
+    #expect(
+      driver.words(of: "clients").contains("bob") && !lineWithTwoRequests.contains("…"),
+      "\(lineWithTwoRequests)")
   }
 
   @Test func `the View change tab shows what the new primary re-proposes and why`() throws {
@@ -128,7 +132,7 @@ import Testing
 
   @Test func `the fault menu can make R0 send a conflicting PRE-PREPARE to R3 alone`() throws {
     var driver = try ScreenDriver()
-    #expect(driver.picture(120, 36).text.contains("b faults"))
+    #expect(driver.render(120, 36).text.contains("b faults"))
     driver.press(.character("b"))
     var presses = 0
     while !driver.shows(": equivocate R0 alice/1>R1,R2 bob/1>R3"), presses < 20 {
@@ -136,17 +140,19 @@ import Testing
       presses += 1
     }
     #expect(
-      driver.shows("deceives one backup") && driver.text.told("press n to send"), "\(driver.text)")
+      driver.shows("deceives one backup") && driver.text.containsWords("press n to send"),
+      "\(driver.text)")
     driver.press(.enter)
     #expect(
-      driver.model.overlay == nil && driver.text.told("R0 needs bob/1 first (press n to send"))
+      driver.model.overlay == nil
+        && driver.text.containsWords("R0 needs bob/1 first (press n to send"))
     driver.press(.character("n"))
     driver.press(.character("]"), times: 4)
-    let told = (1...3).map { number in
-      replica(driver, number).log[SequenceNumber(1)]?.prePrepare?.digest
+    let acceptedDigests = (1...3).map { index in
+      replica(driver, index).log[SequenceNumber(1)]?.prePrepare?.digest
     }
-    #expect(told[0] != nil && told[0] == told[1])
-    #expect(told[2] != nil && told[2] != told[0])
+    #expect(acceptedDigests[0] != nil && acceptedDigests[0] == acceptedDigests[1])
+    #expect(acceptedDigests[2] != nil && acceptedDigests[2] != acceptedDigests[0])
     // For the same sequence number, the panes show request A at R1 and R2, and B at R3.
     let row = try #require(driver.text.split(separator: "\n").first { $0.contains("1  B  pre") })
     #expect(
@@ -160,12 +166,14 @@ import Testing
   }
 
   @Test(arguments: [4, 7, 13])
-  func `the menu's equivocation deceives the last backup, at any cluster size`(_ replicas: Int) throws {
+  func `the menu's equivocation deceives the last backup, at any cluster size`(_ replicas: Int)
+    throws
+  {
     var driver = try ScreenDriver(replicas: replicas)
     driver.press(.character("b"))
     for _ in 0..<20 where !driver.shows(": equivocate R0 alice/1>") { driver.press(.down) }
     driver.press(.enter)
-    let order = driver.model.world.activeFaults(of: ReplicaID(0)).map(\.order).last
+    let order = driver.model.world.activeFaults(of: ReplicaID(0)).map(\.behaviour).last
     guard case .equivocation(let plan) = order else {
       Issue.record("\(driver.text)")
       return
@@ -180,15 +188,16 @@ import Testing
   {
     var driver = try ScreenDriver()
     driver.press(.step, times: 14)
-    let future = driver.model.history.end
+    let originalEnd = driver.model.history.end
     driver.press(.stepBack, times: 10)
-    #expect(driver.model.history.step == future - 10)
+    #expect(driver.model.history.step == originalEnd - 10)
     driver.press(.down, .character("x"))
     #expect(driver.model.history.branches.count == 2)
     #expect(
-      driver.text.told("on a new branch, keeping the old one; press o to switch"), "\(driver.text)")
+      driver.text.containsWords("on a new branch, keeping the old one; press o to switch"),
+      "\(driver.text)")
     driver.press(.character("o"))
-    #expect(driver.model.history.branch == 0 && driver.model.history.step == future)
+    #expect(driver.model.history.branch == 0 && driver.model.history.step == originalEnd)
     #expect(driver.shows("main: branch 1 of 2"))
     driver.press(.character("T"))
     #expect(driver.shows("branched from main") || driver.shows("main") && driver.shows("drop"))
@@ -198,19 +207,24 @@ import Testing
     var driver = try ScreenDriver()
     driver.press(.step, times: 5)
     driver.press(.character("c"), .character("n"))
-    var seen: [String] = []
-    while seen.last != "view 1  primary R1", driver.model.history.step < 300 {
+    var headersSeen: [String] = []
+    while headersSeen.last != "view 1  primary R1", driver.model.history.step < 300 {
       driver.press(.right)
       let world = driver.model.world
       let live = (1...3).map { world.replicas[$0] }
-      let entered = live.contains { $0.view == View(1) && $0.isActive }
-      let asked = live.contains { $0.view == View(1) }
-      let said =
-        entered ? "view 1  primary R1" : asked ? "1  next primary R1" : "view 0  primary R0 crashed"
-      #expect(driver.shows(said), "step \(driver.model.history.step): \(said)\n\(driver.text)")
-      if seen.last != said { seen.append(said) }
+      let isViewEntered = live.contains { $0.view == View(1) && $0.isActive }
+      let isViewRequested = live.contains { $0.view == View(1) }
+      let expectedHeader =
+        isViewEntered
+        ? "view 1  primary R1"
+        : isViewRequested ? "1  next primary R1" : "view 0  primary R0 crashed"
+      #expect(
+        driver.shows(expectedHeader),
+        "step \(driver.model.history.step): \(expectedHeader)\n\(driver.text)")
+      if headersSeen.last != expectedHeader { headersSeen.append(expectedHeader) }
     }
-    #expect(seen == ["view 0  primary R0 crashed", "1  next primary R1", "view 1  primary R1"])
+    #expect(
+      headersSeen == ["view 0  primary R0 crashed", "1  next primary R1", "view 1  primary R1"])
   }
 
   @Test func `a presentation remote moves forward and back through a lesson`() throws {

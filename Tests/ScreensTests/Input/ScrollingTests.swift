@@ -6,23 +6,25 @@ import Testing
 
 @Suite struct `Windows that scroll stop at their end` {
   @Test(arguments: PictureTests.sizes)
-  func `after scrolling past the end of a window, one Up press scrolls back`(_ columns: Int, _ rows: Int) throws {
+  func `after scrolling past the end of a window, one Up press scrolls back`(
+    _ columns: Int, _ rows: Int
+  ) throws {
     var scrolled: [String] = []
-    for open in ["?", "k"] {
+    for openingKey in ["?", "k"] {
       var driver = try GoldenState.changed.driver()
       driver.resize(columns, rows)
-      driver.type(open)
-      let top = driver.picture(columns, rows).text
+      driver.type(openingKey)
+      let top = driver.render(columns, rows).text
       // In the state window, Page Down advances the simulation instead of scrolling.
-      if open == "?" { driver.press(.pageDown, times: 70) }
+      if openingKey == "?" { driver.press(.pageDown, times: 70) }
       driver.press(.down, times: 100)
-      let end = driver.picture(columns, rows).text
+      let end = driver.render(columns, rows).text
       guard end != top else { continue }
-      scrolled.append(open)
+      scrolled.append(openingKey)
       driver.press(.down)
-      #expect(driver.picture(columns, rows).text == end, "\(open)")
+      #expect(driver.render(columns, rows).text == end, "\(openingKey)")
       driver.press(.up)
-      #expect(driver.picture(columns, rows).text != end, "\(open)")
+      #expect(driver.render(columns, rows).text != end, "\(openingKey)")
     }
     // The help is longer than every screen tested; a replica's state fits only on the tallest.
     #expect(scrolled == (rows < 45 ? ["?", "k"] : ["?"]))

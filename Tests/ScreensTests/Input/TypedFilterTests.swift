@@ -21,7 +21,8 @@ import Testing
   }
 
   @Test(arguments: ["b", "?", "R", "S"])
-  func `letters typed in a list only search, and an empty result is explained`(_ key: String) throws {
+  func `letters typed in a list only search, and an empty result is explained`(_ key: String) throws
+  {
     var driver = try ScreenDriver("")
     driver.keys(key)
     for letter in "abcdefghijklmnopqrstuvwxyz" {
@@ -46,12 +47,12 @@ import Testing
     driver.keys("esc b p a r t space 2")
     driver.expect("Faults for R2: part 2")
     #expect(
-      driver.model.faultItems(try #require(driver.model.activeFilter)).first?.word == "partition 2")
+      driver.model.faultItems(try #require(driver.model.activeFilter)).first?.name == "partition 2")
   }
 
   @Test func `the fault menu lists the common faults first`() throws {
     #expect(
-      try ScreenDriver("").model.faultItems().prefix(6).map(\.word) == [
+      try ScreenDriver("").model.faultItems().prefix(6).map(\.name) == [
         "crash", "restart", "slow-links", "equivocate", "silence", "lie-to-clients",
       ])
   }
@@ -88,16 +89,16 @@ import Testing
     driver.keys("esc")
     driver.type("latency")
     driver.expect("latency 50ms..100ms", "Start the new cluster")
-    var said: [String] = []
+    var output: [String] = []
     for line in ["find-demo garbage", "fault-menu lie", "rules join"] {
-      _ = driver.model.handleLine(line) { said.append($0) }
+      _ = driver.model.handleLine(line) { output.append($0) }
     }
     #expect(
-      said.prefix(2) == [
+      output.prefix(2) == [
         "open 9-checkpoints  # Garbage collection",
         "lie-to-clients, lies to clients: misbehave R0 lie-to-clients",
       ])
-    #expect(said.dropFirst(2).first?.hasPrefix("join ") == true && said.count < 20, "\(said)")
+    #expect(output.dropFirst(2).first?.hasPrefix("join ") == true && output.count < 20, "\(output)")
   }
 
   @Test func `a message kind reaches exactly the chosen replicas, also copies in flight`() throws {
@@ -118,7 +119,9 @@ import Testing
   }
 
   @Test(arguments: ["", "K=3 L=6", "K=20 L=40 batch=4"], [0, 3, 200])
-  func `a burst of requests ends exactly at the next checkpoint`(_ settings: String, _ steps: Int) throws {
+  func `a burst of requests ends exactly at the next checkpoint`(_ settings: String, _ steps: Int)
+    throws
+  {
     var driver = try ScreenDriver(settings)
     driver.press(.step, times: steps)
     driver.keys("b b u enter")
@@ -131,7 +134,9 @@ import Testing
   }
 
   @Test(arguments: ["", "T=500ms", "T=10s", "protocol=vr", "protocol=paxos"])
-  func `slowing the primary's links causes a view change, whatever the timeout`(_ settings: String) throws {
+  func `slowing the primary's links causes a view change, whatever the timeout`(_ settings: String)
+    throws
+  {
     var driver = try ScreenDriver(settings)
     driver.keys("b s l enter )")
     #expect(

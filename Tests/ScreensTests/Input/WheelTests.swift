@@ -19,9 +19,9 @@ import Testing
     let scene = Scene(driver.model)
     let bodyLayout = BodyLayout(scene)
     let region = ClusterDrawing(scene: scene).cards(
-      in: ClusterDrawing(scene: scene).clusterLayout(bodyLayout.rest).cards)[replica].log
-    let picture = draw(driver.model, driver.model.display.size)
-    return (region, picture.lines(of: region))
+      in: ClusterDrawing(scene: scene).clusterLayout(bodyLayout.tabContent).cards)[replica].log
+    let screen = draw(driver.model, driver.model.display.size)
+    return (region, screen.lines(of: region))
   }
 
   @Test
@@ -36,20 +36,20 @@ import Testing
       #expect(Array(second.dropFirst()) == Array(start.dropLast()))
       #expect(try log(driver, 1).lines == others)
       #expect(driver.model.replica == ReplicaID(1) && driver.model.cursor.focus == .replicas)
-      let picture = draw(driver.model, driver.model.display.size)
-      #expect(picture[region.endX, region.y].glyph == "▲")
-      #expect(picture[region.endX, region.endY - 1].glyph == "▼")
+      let screen = draw(driver.model, driver.model.display.size)
+      #expect(screen[region.endX, region.y].glyph == "▲")
+      #expect(screen[region.endX, region.endY - 1].glyph == "▼")
       // Scrolling up passes through every available log line.
       var turns = 1
       while driver.model.notice == nil, turns < 1_000 {
         driver.wheel(.wheelUp, region.origin)
         turns += 1
       }
-      #expect(driver.model.notice?.isRefusal == true)
+      #expect(driver.model.notice?.isError == true)
       let scene = Scene(driver.model)
-      let all = ClusterDrawing(scene: scene).logLines(
+      let allLines = ClusterDrawing(scene: scene).logLines(
         of: .replica(ReplicaID(replica)), width: region.columns, atMost: .max)
-      #expect(turns == all.count - region.rows + 1)
+      #expect(turns == allLines.count - region.rows + 1)
       while driver.model.tabs[ClusterTab.self].logScroll != nil {
         driver.wheel(.wheelDown, region.origin)
       }
@@ -60,18 +60,19 @@ import Testing
   }
 
   @Test
-  func `a click in a scrolled log opens the visible line, and stepping resets the scroll`() throws
-  {
+  func `a click in a scrolled log opens the visible line, and stepping resets the scroll`() throws {
     var driver = try driver(100, 28)
     let (region, _) = try log(driver, 2)
     for _ in 0..<3 { driver.wheel(.wheelUp, region.origin) }
     let scene = Scene(driver.model)
-    let seen = ClusterDrawing(scene: scene, logScroll: driver.model.tabs[ClusterTab.self].logScroll)
-      .seenOfLog(of: .replica(ReplicaID(2)), region).lines
-    let row = try #require(seen.firstIndex { $0.message != nil })
+    let visibleLines = ClusterDrawing(
+      scene: scene, logScroll: driver.model.tabs[ClusterTab.self].logScroll
+    )
+    .visibleLog(of: .replica(ReplicaID(2)), region).lines
+    let row = try #require(visibleLines.firstIndex { $0.message != nil })
     driver.press(.character("2"))
     driver.click(Position(x: region.x, y: region.y + row))
-    #expect(driver.model.tab == .message && driver.model.messageTab.id == seen[row].message)
+    #expect(driver.model.tab == .message && driver.model.messageTab.id == visibleLines[row].message)
     driver.press(.escape)
     #expect(driver.model.tabs[ClusterTab.self].logScroll != nil)
     driver.press(.left)
@@ -90,9 +91,10 @@ import Testing
       driver = try GoldenState.request.driver()
       driver.resize(columns, rows)
       driver.press(.tab, .down, .up, .character("z"))
-      let first = driver.model.listedCopy?.id
+      let first = driver.model.selectedInFlightMessage?.id
       driver.wheel(.wheelDown, Position(x: columns / 2, y: rows / 3))
-      #expect(driver.model.listedCopy?.id != first && driver.model.cursor.focus == .messages)
+      #expect(
+        driver.model.selectedInFlightMessage?.id != first && driver.model.cursor.focus == .messages)
     }
   }
 
@@ -106,15 +108,16 @@ import Testing
     driver.wheel(.wheelDown, bodyLayout.inFlight.origin)
     driver.wheel(.wheelDown, bodyLayout.inFlight.origin)
     #expect(driver.model.cursor.focus == .messages && driver.model.cursor.message != first)
-    let ladder = ClusterDrawing(scene: scene).clusterLayout(bodyLayout.rest).pictures
+    let ladder = ClusterDrawing(scene: scene).clusterLayout(bodyLayout.tabContent).figures
     #expect(ladder.rows > 3)
-    let chosen = driver.model.cursor.message
+    let selectedMessage = driver.model.cursor.message
     driver.wheel(.wheelDown, ladder.origin)
     #expect(
-      driver.model.cursor.message == chosen && driver.model.notice?.text.contains("Ladder") == true)
+      driver.model.cursor.message == selectedMessage
+        && driver.model.notice?.text.contains("Ladder") == true)
     // The lines about the next and the awaited event do not scroll.
     driver.wheel(.wheelDown, bodyLayout.next.origin)
-    #expect(driver.model.cursor.message == chosen && driver.model.notice == nil)
+    #expect(driver.model.cursor.message == selectedMessage && driver.model.notice == nil)
     let step = driver.model.history.step
     driver.wheel(.wheelUp, ScreenLayout(driver.model.display.size).timeline.origin.moved(right: 60))
     #expect(driver.model.history.step < step)
@@ -128,20 +131,19 @@ import Testing
     driver.press(.character("M"))
     let id = driver.model.messageTab.id
     let scene = Scene(driver.model)
-    let places = MessageDrawing(scene: scene, tab: driver.model.messageTab).messageLayout(
-      BodyLayout(scene).above)
-    driver.wheel(.wheelDown, places.told[0].origin)
+    let layout = MessageDrawing(scene: scene, tab: driver.model.messageTab).messageLayout(
+      BodyLayout(scene).tabArea)
+    driver.wheel(.wheelDown, layout.details[0].origin)
     #expect(driver.model.messageTab.scroll == 1 && driver.model.messageTab.id == id)
-    driver.wheel(.wheelUp, places.told[0].origin)
-    driver.wheel(.wheelUp, places.told[0].origin)
-    #expect(driver.model.messageTab.scroll == 0 && driver.model.notice?.isRefusal == true)
-    driver.wheel(.wheelUp, places.list.region.origin)
+    driver.wheel(.wheelUp, layout.details[0].origin)
+    driver.wheel(.wheelUp, layout.details[0].origin)
+    #expect(driver.model.messageTab.scroll == 0 && driver.model.notice?.isError == true)
+    driver.wheel(.wheelUp, layout.list.region.origin)
     #expect(driver.model.messageTab.id != id)
   }
 
   @Test
-  func `the Message tab shows a notice when it cannot scroll or has no message`() throws
-  {
+  func `the Message tab shows a notice when it cannot scroll or has no message`() throws {
     var driver = try driver(64, 20)
     driver.press(.character("M"), .tab, .up)
     #expect(driver.model.notice?.text == "this is the first line; Tab returns to the list")
@@ -152,12 +154,12 @@ import Testing
     #expect(driver.model.notice?.text.contains("already on the screen") == true)
     driver.press(.tab, .tab)
     #expect(driver.model.notice?.text.contains("already on the screen") == true)
-    #expect(!driver.model.messageTab.isReading)
+    #expect(!driver.model.messageTab.isDetailsFocused)
     driver = try ScreenDriver(request: false)
     driver.press(.character("M"))
     for key: Key in [.up, .down, .tab, .enter] {
       driver.press(key)
-      #expect(driver.model.notice?.isRefusal == true, "\(key)")
+      #expect(driver.model.notice?.isError == true, "\(key)")
     }
   }
 
@@ -170,12 +172,12 @@ import Testing
     driver.press(.character("M"))
     while driver.model.messageTab.id ?? 0 < next { driver.press(.down) }
     driver.command("goto 6")
-    #expect(driver.model.messageTab.sending == nil)
+    #expect(driver.model.messageTab.sentMessage == nil)
     driver.press(.down)
-    #expect(driver.model.notice?.isRefusal == true)
+    #expect(driver.model.notice?.isError == true)
     driver.press(.up)
     #expect(driver.model.messageTab.id == driver.model.world.copiesSent)
-    #expect(driver.model.messageTab.sending != nil)
+    #expect(driver.model.messageTab.sentMessage != nil)
   }
 }
 

@@ -16,14 +16,17 @@ import Testing
   }
 
   @Test(arguments: ["", "run 1s"])
-  func `a typed digit picks the choice with that value, and the answer is revealed at once`(_ between: String)
+  func `a typed digit picks the choice with that value, and the answer is revealed at once`(
+    _ commandBeforeAnswer: String
+  )
     throws
   {
     var driver = try driver(
-      #"ask "Quorum?";choice "3";choice "4";choice "5";\#(between);answer quorum;reveal"#)
+      #"ask "Quorum?";choice "3";choice "4";choice "5";\#(commandBeforeAnswer);answer quorum;reveal"#
+    )
     driver.type("3")
     #expect(
-      driver.model.activeQuestion?.answered.guess == .choice(0)
+      driver.model.activeQuestion?.response.guess == .choice(0)
         && driver.model.activeQuestion?.isRevealed == true)
   }
 
@@ -32,20 +35,22 @@ import Testing
     (["ab", "abb"], "abb\n", 1), (["1 PREPARE", "1 COMMIT"], "2", 1), (["2", "none"], "no\n", 1),
     (["Yes", "No, R1 waits"], "2", 1), (["n = 2", "n = 1"], "1", 1),
   ])
-  func `typing a choice's visible text or label picks that choice`(_ choices: [String], _ keys: String, _ place: Int)
+  func `typing a choice's visible text or label picks that choice`(
+    _ choices: [String], _ keys: String, _ expectedIndex: Int
+  )
     throws
   {
     var driver = try driver(
       #"ask "Which?";"# + choices.map { "choice \"\($0)\" right;" }.joined() + "reveal")
     for key in keys { driver.press(key == "\n" ? .enter : .character(key)) }
-    #expect(driver.model.activeQuestion?.answered.guess == .choice(place))
+    #expect(driver.model.activeQuestion?.response.guess == .choice(expectedIndex))
   }
 
   @Test func `an answer can be typed without opening the prompt first`() throws {
     var driver = try driver(#"ask "Who?";answer primary 1;reveal"#)
     driver.type("R1")
     driver.press(.enter)
-    #expect(driver.model.activeQuestion?.answered.guess == .fact(.replica(ReplicaID(1))))
+    #expect(driver.model.activeQuestion?.response.guess == .value(.replica(ReplicaID(1))))
     #expect(driver.shows("✓ Answer: R1") && driver.model.tab == .cluster)
   }
 
@@ -55,7 +60,7 @@ import Testing
   func `answers about the set O are parsed in several notations`(_ text: String) throws {
     let question = Question("O?", kind: .proposals)
     #expect(question.text(of: try question.guess(parsing: text, in: Vocabulary())) == "1:A 2:null")
-    #expect(try question.guess(parsing: "{}", in: Vocabulary()) == .fact(.proposals([])))
+    #expect(try question.guess(parsing: "{}", in: Vocabulary()) == .value(.proposals([])))
   }
 
   @Test func `Space runs and pauses in an exercise`() throws {

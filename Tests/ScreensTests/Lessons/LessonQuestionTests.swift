@@ -7,7 +7,7 @@ import Simulation
 import Testing
 
 @Suite struct `Questions in a lesson` {
-  private static let page = """
+  private static let source = """
     title "Asking"
     world n=4 seed=1
     request alice "append x a"
@@ -37,8 +37,8 @@ import Testing
     stop "The end."
     """
 
-  private func driver(_ page: String = page) throws -> ScreenDriver {
-    try ScreenDriver(lesson: Lesson(Scenario(parsing: page)))
+  private func driver(_ source: String = source) throws -> ScreenDriver {
+    try ScreenDriver(lesson: Lesson(Scenario(parsing: source)))
   }
 
   @Test func `a lesson question switches to its tab and accepts a digit as the answer`() throws {
@@ -57,19 +57,21 @@ import Testing
     #expect(driver.model.replica == ReplicaID(3))
   }
 
-  @Test func `the Space key alone completes a lesson with questions, and Backspace retraces it`() throws {
+  @Test func `the Space key alone completes a lesson with questions, and Backspace retraces it`()
+    throws
+  {
     var driver = try driver()
-    var seen: [String] = []
+    var screens: [String] = []
     for _ in 0..<6 {
       driver.press(.character(" "))
-      seen.append(driver.page)
+      screens.append(driver.textWithoutTimeline)
     }
     #expect(driver.shows("6/6 The end."))
-    for page in seen.dropLast().reversed() {
+    for screen in screens.dropLast().reversed() {
       driver.press(.backspace)
       #expect(
-        driver.page.split(separator: "\n").suffix(4).first
-          == page.split(separator: "\n").suffix(4).first)
+        driver.textWithoutTimeline.split(separator: "\n").suffix(4).first
+          == screen.split(separator: "\n").suffix(4).first)
     }
   }
 
@@ -108,7 +110,8 @@ import Testing
     #expect(driver.shows("solve the task first to see the solution"))
     driver.press(.character("2"), .character("c"))
     #expect(
-      driver.shows("That was R2.") && driver.tells("solved; press space for the lesson's next stop")
+      driver.shows("That was R2.")
+        && driver.showsWhenWide("solved; press space for the lesson's next stop")
     )
     driver.command("continue")
     #expect(driver.shows("6/6 The end.") && driver.model.history.branches.count == 2)
@@ -117,17 +120,17 @@ import Testing
 
   @Test(arguments: 0...4)
   func `a lesson reaches the same end state whatever the user does at a stop`(stop: Int) throws {
-    var (plain, busy) = (try driver(), try driver())
-    for number in 0..<6 {
-      if number == stop { for key in "c3cn" { busy.press(.character(key)) } }
+    var (undisturbed, disturbed) = (try driver(), try driver())
+    for stopIndex in 0..<6 {
+      if stopIndex == stop { for key in "c3cn" { disturbed.press(.character(key)) } }
       // At a question, these keys start typing an answer, so close the prompt.
-      if busy.model.overlay != nil { busy.press(.escape) }
-      plain.press(.character(" "))
-      busy.press(.character(" "))
+      if disturbed.model.overlay != nil { disturbed.press(.escape) }
+      undisturbed.press(.character(" "))
+      disturbed.press(.character(" "))
     }
-    #expect(busy.shows("6/6 The end."))
-    #expect(busy.model.world.replicas == plain.model.world.replicas, "\(stop)")
-    #expect(!busy.model.world.isCrashed(ReplicaID(3)))
+    #expect(disturbed.shows("6/6 The end."))
+    #expect(disturbed.model.world.replicas == undisturbed.model.world.replicas, "\(stop)")
+    #expect(!disturbed.model.world.isCrashed(ReplicaID(3)))
   }
 
   @Test func `the Space key returns from a quiz question to the lesson`() throws {
@@ -181,44 +184,48 @@ import Testing
   @Test(arguments: [
     "R1", "R1 prepared 1", "PREPARE R2>R3", "R1 timer view-change", "rule prepared",
   ])
-  func `a lesson's point command highlights its target, or names it in ASCII mode`(thing: String) throws {
-    let page = """
+  func `a lesson's point command highlights its target, or names it in ASCII mode`(target: String)
+    throws
+  {
+    let source = """
       world n=4 seed=1
       request alice "append x a"
       run until R1 pre-prepared 1
-      show \(thing.hasPrefix("rule") ? "rules prepared" : "cluster")
-      point \(thing)
+      show \(target.hasPrefix("rule") ? "rules prepared" : "cluster")
+      point \(target)
       stop
       show cluster
       stop "Gone."
       """
-    var driver = try driver(page)
+    var driver = try driver(source)
     driver.press(.character(" "))
-    let marked = driver.picture(100, 28).cells.count {
+    let marked = driver.render(100, 28).cells.count {
       $0.style.emphasis.isSuperset(of: [.reverse, .underline])
     }
-    #expect((1...40).contains(marked), "\(thing): \(marked)")
+    #expect((1...40).contains(marked), "\(target): \(marked)")
     driver = driver.inASCII
-    #expect(driver.shows("(look at \(thing)"))
+    #expect(driver.shows("(look at \(target)"))
     driver.press(.character(" "))
     #expect(!driver.shows("look at"))
   }
 
   @Test(arguments: ["ladder", "view-change"])
-  func `the point command highlights a message on the Ladder and View change tabs`(page: String) throws {
+  func `the point command highlights a message on the Ladder and View change tabs`(tab: String)
+    throws
+  {
     var driver = try driver(
       """
       world n=4 seed=1
       request alice "append x a"
       fire R2 view-change
-      show \(page)
+      show \(tab)
       point VIEW-CHANGE R2>R3
       stop
       """)
     driver.press(.character(" "))
-    let picture = driver.picture(100, 28)
+    let screen = driver.render(100, 28)
     let first = (0..<28).first { y in
-      (0..<100).contains { picture[$0, y].style.emphasis.isSuperset(of: [.reverse, .underline]) }
+      (0..<100).contains { screen[$0, y].style.emphasis.isSuperset(of: [.reverse, .underline]) }
     }
     #expect(try #require(first) < 14, "the list of messages in flight stands below")
   }
@@ -271,8 +278,8 @@ import Testing
     let activeQuestion = try #require(driver.model.activeQuestion)
     #expect(driver.shows("0/0") && activeQuestion.question.choices.count > 1)
     driver.command("answer " + activeQuestion.question.choices[0])
-    let solution = try #require(driver.model.activeQuestion?.answered.solution)
-    let isRight = solution.right == [0]
+    let solution = try #require(driver.model.activeQuestion?.response.solution)
+    let isRight = solution.correctChoices == [0]
     #expect(driver.shows(isRight ? "1/1" : "0/1") && driver.shows("✓ "))
     driver.press(.character("A"))
     #expect(
@@ -293,7 +300,7 @@ import Testing
 }
 
 @Suite struct `Exercises on the screen` {
-  private static let page = """
+  private static let source = """
     title "Crash one"
     world n=4 seed=1
     task "Crash a backup."
@@ -304,7 +311,7 @@ import Testing
     """
 
   private func driver() throws -> ScreenDriver {
-    var driver = try ScreenDriver(lesson: Lesson(Scenario(parsing: Self.page)))
+    var driver = try ScreenDriver(lesson: Lesson(Scenario(parsing: Self.source)))
     driver.model.library.demos = ["01-one", "02-two"].map {
       DemoFile(name: $0, path: "demos/exercises/\($0).pbft", title: $0, stops: 1, kind: .exercise)
     }
@@ -312,20 +319,22 @@ import Testing
     return driver
   }
 
-  @Test func `solving an exercise shows the shortest solution, is recorded and offers the next`() throws {
+  @Test func `solving an exercise shows the shortest solution, is recorded and offers the next`()
+    throws
+  {
     var driver = try driver()
     driver.press(.character(" "))
     #expect(driver.shows("1/1 Crash a backup.") && driver.shows("· A backup is down (2)"))
     driver.press(.character("0"), .character("c"), .character("2"), .character("c"))
-    #expect(driver.tells("solved with 2 commands (shortest known solution: crash R1)"))
-    #expect(driver.model.library.solved.fewest == ["01-one": 2])
+    #expect(driver.showsWhenWide("solved with 2 commands (shortest known solution: crash R1)"))
+    #expect(driver.model.library.solved.fewestCommands == ["01-one": 2])
     #expect(driver.press(.character(" ")) == .open("demos/exercises/02-two.pbft"))
     driver.press(.character("E"))
     #expect(driver.shows("✓ 2 commands") && driver.shows("to do"))
     driver.press(.escape)
     driver.type(":reset")
     #expect(driver.press(.enter) == .open("demos/exercises/01-one.pbft"))
-    #expect(driver.model.library.solved.fewest.isEmpty)
+    #expect(driver.model.library.solved.fewestCommands.isEmpty)
   }
 
   @Test(arguments: ["in pbft rule quorum off", "disable quorum"])
@@ -334,38 +343,44 @@ import Testing
     driver.press(.character(" "))
     driver.command(line)
     driver.command("crash R1")
-    #expect(driver.tells("rules cannot be changed here"))
-    #expect(driver.model.library.solved.fewest.isEmpty)
+    #expect(driver.showsWhenWide("rules cannot be changed here"))
+    #expect(driver.model.library.solved.fewestCommands.isEmpty)
   }
 
-  @Test func `the count of solved exercises appears only once the exercise list is loaded`() throws {
+  @Test func `the count of solved exercises appears only once the exercise list is loaded`() throws
+  {
     var listed = try driver()
-    var unlisted = try ScreenDriver(lesson: Lesson(Scenario(parsing: Self.page)))
+    var unlisted = try ScreenDriver(lesson: Lesson(Scenario(parsing: Self.source)))
     listed.press(.character(" "), .character("1"), .character("c"))
     unlisted.press(.character(" "), .character("1"), .character("c"))
-    #expect(listed.tells("1 of 2 exercises solved"))
-    #expect(unlisted.tells("solved with 1 command") && !unlisted.tells("every exercise"))
+    #expect(listed.showsWhenWide("1 of 2 exercises solved"))
+    #expect(
+      unlisted.showsWhenWide("solved with 1 command") && !unlisted.showsWhenWide("every exercise"))
   }
 
   @Test(arguments: [("task", false), ("free", true)])
-  func `the status line suggests a command in free play, but not in an exercise`(handover: String, suggests: Bool) throws {
-    let page = """
+  func `the status line suggests a command in free play, but not in an exercise`(
+    keyword: String, suggests: Bool
+  ) throws {
+    let source = """
       partition R0 R1 | R2 R3 alice
       request alice append x a
       run 10s
-      \(handover) "Get alice her result."
+      \(keyword) "Get alice her result."
       goal alice/1 accepted
       """
-    var driver = try ScreenDriver(lesson: Lesson(Scenario(parsing: page)))
+    var driver = try ScreenDriver(lesson: Lesson(Scenario(parsing: source)))
     driver.press(.character(" "))
-    #expect(driver.tells("blocked by the partition") && driver.tells("type :heal") == suggests)
+    #expect(
+      driver.showsWhenWide("blocked by the partition")
+        && driver.showsWhenWide("type :heal") == suggests)
   }
 
   @Test func `an exercise reports an exceeded command limit, and Backspace resets it`() throws {
     var driver = try driver()
     driver.press(.character(" "))
     for _ in 0..<3 { driver.press(.character("0"), .character("c")) }
-    #expect(driver.tells("this is command 3, but the limit is 2"))
+    #expect(driver.showsWhenWide("this is command 3, but the limit is 2"))
     driver.press(.backspace)
     #expect(driver.shows("0 of 2 commands"))
   }
@@ -373,5 +388,5 @@ import Testing
 
 extension ScreenDriver {
   /// Returns whether the words appear on a screen that is wide enough not to wrap them.
-  fileprivate func tells(_ words: String) -> Bool { picture(220, 40).text.contains(words) }
+  fileprivate func showsWhenWide(_ words: String) -> Bool { render(220, 40).text.contains(words) }
 }

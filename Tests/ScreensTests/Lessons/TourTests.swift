@@ -6,14 +6,14 @@ import Simulation
 import Testing
 
 @Suite struct `The guided tour for new users` {
-  private func toured() throws -> ScreenDriver {
+  private func driverOnTour() throws -> ScreenDriver {
     var driver = try ScreenDriver()
     driver.model.toggleTour()
     return driver
   }
 
   @Test func `each of the tour's five steps is completed by following its instruction`() throws {
-    var driver = try toured()
+    var driver = try driverOnTour()
     #expect(driver.shows("1/5 Press → (the right arrow)"))
     driver.press(.right)
     #expect(driver.shows("2/5") && driver.shows("Press N"))
@@ -37,7 +37,7 @@ import Testing
   }
 
   @Test func `the Space key skips a tour step, and Backspace goes back`() throws {
-    var driver = try toured()
+    var driver = try driverOnTour()
     driver.press(.character(" "), times: 2)
     #expect(driver.shows("3/5") && driver.model.history.step == 1)
     driver.press(.backspace)
@@ -50,7 +50,7 @@ import Testing
 
   @Test(arguments: 0..<5)
   func `the tour can be left at any step and restarted`(_ step: Int) throws {
-    var driver = try toured()
+    var driver = try driverOnTour()
     driver.press(.character(" "), times: step)
     #expect(driver.shows("\(step + 1)/5"))
     driver.press(.character("?"), .escape)
@@ -62,14 +62,17 @@ import Testing
   }
 
   @Test(arguments: [(64, 20), (80, 24), (100, 28)])
-  func `the tour's text is not truncated on projector-sized screens`(_ columns: Int, _ rows: Int) throws {
-    var driver = try toured()
+  func `the tour's text is not truncated on projector-sized screens`(_ columns: Int, _ rows: Int)
+    throws
+  {
+    var driver = try driverOnTour()
     for step in 0..<5 {
-      let text = driver.picture(columns, rows).text
-      let said = text.split(separator: "\n").filter { $0.hasPrefix("▌") }
+      let text = driver.render(columns, rows).text
+      let tourText = text.split(separator: "\n").filter { $0.hasPrefix("▌") }
         .flatMap { $0.dropFirst().split(separator: " ") }.joined(separator: " ")
       #expect(
-        said.hasSuffix("Esc leaves the tour."), "step \(step + 1) at \(columns)x\(rows):\n\(text)")
+        tourText.hasSuffix("Esc leaves the tour."),
+        "step \(step + 1) at \(columns)x\(rows):\n\(text)")
       driver.press(.character(" "))
     }
   }

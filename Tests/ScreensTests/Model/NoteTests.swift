@@ -9,9 +9,9 @@ import Testing
   @Test func `a note is shown only at its own step, at every screen size`() throws {
     var driver = try ScreenDriver()
     driver.press(.step, times: 5)
-    try driver.note("R2 votes first")
+    try driver.addNote("R2 votes first")
     for (columns, rows) in PictureTests.sizes + [(60, 18)] {
-      #expect(driver.picture(columns, rows).text.contains(" note  \"R2 votes first\""))
+      #expect(driver.render(columns, rows).text.contains(" note  \"R2 votes first\""))
     }
     driver.press(.right)
     #expect(!driver.shows("R2 votes first"))
@@ -29,7 +29,7 @@ import Testing
         let end = driver.model.history.end
         driver.press(.home, .home)
         driver.press(.step, times: 45)
-        try driver.note("R2 votes first")
+        try driver.addNote("R2 votes first")
         driver.press(key == .character(".") ? .home : .end, key == .character(".") ? .home : .end)
         for _ in 0..<speed { driver.press(.character("+")) }
         driver.press(key)
@@ -49,15 +49,16 @@ import Testing
     var driver = try GoldenState.changed.driver()
     let condition = Condition.changing(View(1), .replica(ReplicaID(1)))
     try driver.perform(.backUntil(condition))
-    try driver.note("now R1 has lost its patience")
+    try driver.addNote("now R1 has lost its patience")
     try driver.perform(.breakAt(condition))
     driver.press(.home, .character("."))
     while driver.model.isRunning { driver.tickToNextEvent() }
     for (columns, rows) in PictureTests.sizes + [(60, 18)] {
-      let text = driver.picture(columns, rows).text
-      let told = text.split(whereSeparator: \.isWhitespace).joined(separator: " ")
+      let text = driver.render(columns, rows).text
+      let unwrappedText = text.split(whereSeparator: \.isWhitespace).joined(separator: " ")
       #expect(
-        told.contains("breakpoint: R1 changing 1 note \"now R1 has lost its patience\""), "\(text)")
+        unwrappedText.contains("breakpoint: R1 changing 1 note \"now R1 has lost its patience\""),
+        "\(text)")
     }
   }
 
@@ -69,8 +70,8 @@ import Testing
     for _ in 0..<6 { driver.press(.character("n")) }
     for _ in 0..<400 where driver.model.world.violations.isEmpty { driver.press(.right) }
     try #require(!driver.model.world.violations.isEmpty)
-    try driver.note("here it breaks")
-    let text = driver.picture(120, 36).text
+    try driver.addNote("here it breaks")
+    let text = driver.render(120, 36).text
     let sentence = try #require(text.firstRange(of: "is violated"))
     let note = try #require(text.firstRange(of: "\"here it breaks\""))
     #expect(sentence.upperBound < note.lowerBound)
@@ -90,16 +91,16 @@ import Testing
       "R2 votes before the others, for its link is faster; look at R1, which will lack a vote."
     var driver = try ScreenDriver()
     driver.press(.step, times: 5)
-    try driver.note(sentence)
+    try driver.addNote(sentence)
     for (columns, rows) in PictureTests.sizes + [(60, 18)] {
-      let text = driver.picture(columns, rows).text
-      let told = text.split(whereSeparator: \.isWhitespace).joined(separator: " ")
-      #expect(told.contains("note \"\(sentence)\""), "\(text)")
+      let text = driver.render(columns, rows).text
+      let unwrappedText = text.split(whereSeparator: \.isWhitespace).joined(separator: " ")
+      #expect(unwrappedText.contains("note \"\(sentence)\""), "\(text)")
     }
-    try driver.note(String(repeating: "a word ", count: 142) + "end.")
+    try driver.addNote(String(repeating: "a word ", count: 142) + "end.")
     for replicas in [4, 13] {
       for (columns, rows) in PictureTests.sizes + [(60, 18)] {
-        let text = driver.picture(columns, rows).text
+        let text = driver.render(columns, rows).text
         #expect(
           text.contains("a word") && text.contains("…")
             && text.contains(#/receives|sends|requests/#))
@@ -108,7 +109,7 @@ import Testing
       guard replicas == 4 else { break }
       driver = try ScreenDriver(replicas: 13)
       driver.press(.step, times: 5)
-      try driver.note(String(repeating: "a word ", count: 142) + "end.")
+      try driver.addNote(String(repeating: "a word ", count: 142) + "end.")
     }
   }
 
@@ -119,7 +120,7 @@ import Testing
     let step = driver.model.history.step
     driver.press(.character("\""))
     for _ in 0..<5 { driver.tickToNextEvent() }
-    let note = String(repeating: "n", count: Note.longestText)
+    let note = String(repeating: "n", count: Note.maxTextLength)
     _ = driver.model.update(.paste(note))
     driver.press(.character("\""), .enter)
     #expect(driver.model.overlay == nil && !driver.model.isRunning)
@@ -131,18 +132,18 @@ import Testing
   {
     var driver = try ScreenDriver()
     let words = "no matching event occurred before step 1"
-    let page = "lesson is open; press S to list the demos"
+    let noticeEnding = "lesson is open; press S to list the demos"
     driver.press(.character("["))
     #expect(driver.shows(words))
     driver.press(.backspace)
     for (columns, rows) in PictureTests.sizes + [(60, 18)] {
-      let text = driver.picture(columns, rows).text
-      let told = text.split(whereSeparator: \.isWhitespace).joined(separator: " ")
-      #expect(told.contains(page) && text.contains("alice requests"), "\(text)")
+      let text = driver.render(columns, rows).text
+      let unwrappedText = text.split(whereSeparator: \.isWhitespace).joined(separator: " ")
+      #expect(unwrappedText.contains(noticeEnding) && text.contains("alice requests"), "\(text)")
     }
   }
 
-  static let page = """
+  static let lessonSource = """
     title "Two stops"
     say "A request arrives."
     request alice append x a
@@ -155,13 +156,14 @@ import Testing
 
   @Test(arguments: 0...3)
   func `a lesson restored with its reached stops continues like the original`(_ count: Int) throws {
-    let scenario = try Scenario(parsing: Self.page)
+    let scenario = try Scenario(parsing: Self.lessonSource)
     var first = try ScreenDriver(lesson: Lesson(scenario))
     for _ in 0..<count { first.press(.character(" ")) }
     let moments = try #require(first.model.lesson).reachedMoments
     #expect(moments.count == count)
     var second = first
-    second.model = Model(history: first.model.history, lesson: Lesson(scenario, reached: moments))
+    second.model = Model(
+      history: first.model.history, lesson: Lesson(scenario, reachedStops: moments))
     #expect(second.text == first.text)
     for _ in count..<3 {
       first.press(.character(" "))
@@ -189,10 +191,10 @@ import Testing
     }
     let (end, name) = (history.end, history.branches[2].name)
     history.go(to: 0, step: 0)
-    let scenario = try Scenario(parsing: Self.page)
+    let scenario = try Scenario(parsing: Self.lessonSource)
     let reached = [Simulation.Moment(branch: 2, step: end)]
     var driver = try ScreenDriver()
-    driver.model = Model(history: history, lesson: Lesson(scenario, reached: reached))
+    driver.model = Model(history: history, lesson: Lesson(scenario, reachedStops: reached))
     driver.command("forget crash-R1")
     #expect(driver.shows("deleted branch crash-R1") && driver.model.history.branches.count == 2)
     driver.press(.character(" "))
@@ -227,10 +229,11 @@ import Testing
   func `a lesson pauses at the user's breakpoint, then continues to its stop`()
     throws
   {
-    var plain = try ScreenDriver(lesson: Lesson(try Scenario(parsing: Self.page)))
-    plain.press(.character(" "), times: 3)
-    let end = plain.model.history.step
-    var driver = try ScreenDriver(lesson: Lesson(try Scenario(parsing: Self.page)))
+    var withoutBreakpoint = try ScreenDriver(
+      lesson: Lesson(try Scenario(parsing: Self.lessonSource)))
+    withoutBreakpoint.press(.character(" "), times: 3)
+    let end = withoutBreakpoint.model.history.step
+    var driver = try ScreenDriver(lesson: Lesson(try Scenario(parsing: Self.lessonSource)))
     driver.press(.character(" "), times: 2)
     driver.command("break R1 prepared 1")
     driver.press(.character(" "))
@@ -246,16 +249,16 @@ import Testing
   }
 
   @Test func `a lesson stop on a deleted branch is reported without trapping`() throws {
-    let scenario = try Scenario(parsing: Self.page)
+    let scenario = try Scenario(parsing: Self.lessonSource)
     var driver = try ScreenDriver(lesson: Lesson(scenario))
     driver.press(.character(" "), .character(" "))
     let history = driver.model.history
     // The reached stops refer to a branch that does not exist.
     let moments = [1, 2].map { Simulation.Moment(branch: 7, step: history.end + $0) }
-    driver.model = Model(history: history, lesson: Lesson(scenario, reached: moments))
+    driver.model = Model(history: history, lesson: Lesson(scenario, reachedStops: moments))
     driver.press(.home, .character(" "))
     #expect(driver.shows("the branch with this stop was deleted"))
     driver.press(.backspace, .end, .character(" "))
-    _ = driver.picture(80, 24)
+    _ = driver.render(80, 24)
   }
 }

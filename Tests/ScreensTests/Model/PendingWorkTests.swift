@@ -21,23 +21,23 @@ import Testing
     driver.command("run 99999s")
     #expect(driver.model.isWorking && driver.model.tickInterval == .seconds(0))
     let steps = driver.model.history.step
-    driver.goOn(milliseconds: 50)
+    driver.runPendingWork(milliseconds: 50)
     #expect(driver.model.history.step > steps && driver.model.overlay == nil)
     let step = driver.model.history.step.grouped
-    #expect(driver.text.told("running: step \(step), "))
-    #expect(driver.text.told("of 99,999 s") && driver.text.told("Esc stops"))
+    #expect(driver.text.containsWords("running: step \(step), "))
+    #expect(driver.text.containsWords("of 99,999 s") && driver.text.containsWords("Esc stops"))
     // The screen shows the step that the run has reached.
-    #expect(driver.text.told("step \(driver.model.history.step)/"))
+    #expect(driver.text.containsWords("step \(driver.model.history.step)/"))
     // The displayed rate is the work done divided by the elapsed time.
-    let rate = driver.model.pending.effort * 1_000 / 51
-    #expect(driver.text.told("\(rate.grouped) steps/s; Esc stops") && rate > 1_000)
+    let rate = driver.model.pending.completedSteps * 1_000 / 51
+    #expect(driver.text.containsWords("\(rate.grouped) steps/s; Esc stops") && rate > 1_000)
     for (columns, rows) in [(60, 18), (200, 60)] {
-      #expect(driver.picture(columns, rows).text.contains("Esc"))
+      #expect(driver.render(columns, rows).text.contains("Esc"))
     }
     driver.model.preferences.glyphs = .ascii
-    #expect(driver.text.told("Esc stops"))
+    #expect(driver.text.containsWords("Esc stops"))
     driver.model.display.isLarge = true
-    #expect(driver.picture(44, 16).text.contains("running: step"))
+    #expect(driver.render(44, 16).text.contains("running: step"))
   }
 
   @Test(arguments: [Input.key(.escape), .key(.control("c")), .quit(.interrupt)])
@@ -45,12 +45,12 @@ import Testing
     var driver = try driver()
     driver.command("load 300ms")
     driver.command("run 99999s")
-    driver.goOn(milliseconds: 20)
+    driver.runPendingWork(milliseconds: 20)
     let steps = driver.model.history.step
     #expect(driver.model.update(input) == .none)
     #expect(!driver.model.isWorking && driver.model.history.step == steps)
-    #expect(driver.text.told("stopped at step \(steps.grouped), "))
-    let rest = try #require(
+    #expect(driver.text.containsWords("stopped at step \(steps.grouped), "))
+    let resumeCommand = try #require(
       driver.model.notice?.text.firstMatch(of: #/type `(run .+s)` to continue/#)?.output.1)
     var shorter = try self.driver()
     shorter.model.pending.runsWorkInSlices = false
@@ -59,8 +59,9 @@ import Testing
     #expect(shorter.model.world == driver.model.world)
     #expect(shorter.model.history.branches.map(\.end) == driver.model.history.branches.map(\.end))
     // The suggested command runs to the original end time.
-    let left = 99_999_000_000 - driver.model.world.now.microseconds
-    #expect(String(rest) == Command.run(Duration(microseconds: left)).text)
+    let remainingMicroseconds = 99_999_000_000 - driver.model.world.now.microseconds
+    #expect(
+      String(resumeCommand) == Command.run(Duration(microseconds: remainingMicroseconds)).text)
     // With no run in progress, Ctrl-C and the interrupt signal quit as usual.
     #expect(driver.model.update(input) == (input == .key(.escape) ? .none : .quit))
   }
@@ -69,7 +70,7 @@ import Testing
     var driver = try driver()
     driver.command("load 300ms")
     driver.command("run 20s")
-    var other = driver
+    var undisturbed = driver
     for character in "nq c?LT:crash R0" { driver.press(.character(character)) }
     driver.press(.enter, .up, .pageDown, .backspace)
     _ = driver.model.update(.paste("crash R1\ncrash R2\n"))
@@ -78,12 +79,12 @@ import Testing
     #expect(driver.model.update(.resize(Size(columns: 100, rows: 30))) == .redraw)
     #expect(driver.press(.control("l")) == .redraw)
     #expect(driver.model.isWorking && driver.model.display.size.columns == 100)
-    driver.finish()
-    other.finish()
-    #expect(driver.model.history.world == other.model.history.world)
-    other.resize(100, 30)
-    #expect(driver.picture(100, 30) == other.picture(100, 30))
-    #expect(driver.text.told("run 20s"))
+    driver.finishPendingWork()
+    undisturbed.finishPendingWork()
+    #expect(driver.model.history.world == undisturbed.model.history.world)
+    undisturbed.resize(100, 30)
+    #expect(driver.render(100, 30) == undisturbed.render(100, 30))
+    #expect(driver.text.containsWords("run 20s"))
   }
 
   /// Commands that take long to run, or fail only at the end.
@@ -95,29 +96,29 @@ import Testing
 
   @Test func `commands give the same result whether run in slices or all at once`() throws {
     var sliced = try driver()
-    var whole = sliced
-    whole.model.pending.runsWorkInSlices = false
+    var unsliced = sliced
+    unsliced.model.pending.runsWorkInSlices = false
     for line in ["load 300ms"] + Self.lines {
-      whole.command(line)
+      unsliced.command(line)
       sliced.command(line)
-      sliced.finish()
-      #expect(sliced.text == whole.text, "after \(line)")
-      #expect(sliced.model.notice == whole.model.notice, "after \(line)")
-      whole.press(.escape)
+      sliced.finishPendingWork()
+      #expect(sliced.text == unsliced.text, "after \(line)")
+      #expect(sliced.model.notice == unsliced.model.notice, "after \(line)")
+      unsliced.press(.escape)
       sliced.press(.escape)
     }
-    #expect(whole.model.history.branches.count == 2)
+    #expect(unsliced.model.history.branches.count == 2)
     // Also compare the keys that search for an event, and Home.
     for key: Key in [.character("("), .character(")"), .character("]"), .character("["), .home] {
-      whole.press(key)
+      unsliced.press(key)
       sliced.press(key)
-      sliced.finish()
-      #expect(sliced.text == whole.text, "after \(key)")
+      sliced.finishPendingWork()
+      #expect(sliced.text == unsliced.text, "after \(key)")
     }
   }
 
   @Test func `a lesson's run to its next stop can be interrupted and started again`() throws {
-    let page = """
+    let source = """
       load 200ms
       run 5s
       stop "one"
@@ -125,53 +126,55 @@ import Testing
       expect executed 20 at all correct
       stop "two"
       """
-    var driver = try driver(lesson: Lesson(Scenario(parsing: page)))
-    var whole = driver
-    whole.model.pending.runsWorkInSlices = false
+    var driver = try driver(lesson: Lesson(Scenario(parsing: source)))
+    var unsliced = driver
+    unsliced.model.pending.runsWorkInSlices = false
     driver.press(.character(" "))
-    driver.finish()
+    driver.finishPendingWork()
     let first = driver.model.history.step
     driver.command("break executed 40 at R1")
-    whole.press(.character(" "))
-    whole.command("break executed 40 at R1")
+    unsliced.press(.character(" "))
+    unsliced.command("break executed 40 at R1")
 
     driver.press(.character(" "))
-    driver.goOn(milliseconds: 3)
+    driver.runPendingWork(milliseconds: 3)
     #expect(driver.model.isWorking)
     driver.press(.escape)
-    #expect(driver.text.told("interrupted before the lesson's next stop"))
+    #expect(driver.text.containsWords("interrupted before the lesson's next stop"))
     #expect(driver.model.history.step == first && driver.model.history.breakpoints.count == 1)
-    #expect(driver.model.lesson?.reached.count == 1)
+    #expect(driver.model.lesson?.reachedStops.count == 1)
 
     driver.press(.character(" "))
-    driver.finish()
-    whole.press(.character(" "))
-    #expect(driver.text == whole.text && driver.text.told("stopped at a breakpoint"))
-    #expect(driver.model.lesson?.reached.count == 2 && driver.model.history.branches.count == 1)
+    driver.finishPendingWork()
+    unsliced.press(.character(" "))
+    #expect(driver.text == unsliced.text && driver.text.containsWords("stopped at a breakpoint"))
+    #expect(
+      driver.model.lesson?.reachedStops.count == 2 && driver.model.history.branches.count == 1)
   }
 
   @Test func `interrupting a lesson's run to its next stop restores the breakpoints`() throws {
-    let page =
+    let source =
       "load 200ms\nbreak R1 crashed\nstop \"one\"\nbreak off\nbreak R2 crashed\nrun 90s\nstop \"two\""
-    var driver = try driver(lesson: Lesson(Scenario(parsing: page)))
+    var driver = try driver(lesson: Lesson(Scenario(parsing: source)))
     driver.press(.character(" "))
-    driver.finish()
+    driver.finishPendingWork()
     driver.command("break R3 crashed")
     let breakpoints = driver.model.history.breakpoints
     #expect(breakpoints.count == 2)
     driver.press(.character(" "))
-    driver.goOn(milliseconds: 3)
+    driver.runPendingWork(milliseconds: 3)
     driver.press(.escape)
     #expect(
-      driver.text.told("interrupted before") && driver.model.history.breakpoints == breakpoints)
+      driver.text.containsWords("interrupted before")
+        && driver.model.history.breakpoints == breakpoints)
     driver.press(.character(" "))
-    driver.finish()
-    #expect(driver.model.lesson?.reached.count == 2)
+    driver.finishPendingWork()
+    #expect(driver.model.lesson?.reachedStops.count == 2)
     #expect(driver.model.history.breakpoints.map(\.text).sorted() == ["R2 crashed", "R3 crashed"])
   }
 
   @Test func `a lesson that deletes a branch keeps its stops on the other branches`() throws {
-    let page = """
+    let source = """
       request alice append x a
       step 3
       goto 2
@@ -183,13 +186,13 @@ import Testing
       forget crash-R3
       stop "two"
       """
-    var driver = try driver(lesson: Lesson(Scenario(parsing: page)))
+    var driver = try driver(lesson: Lesson(Scenario(parsing: source)))
     driver.press(.character(" "))
-    driver.finish()
+    driver.finishPendingWork()
     let moment = driver.model.history.moment
     #expect(driver.model.history.branches.map(\.name) == ["main", "crash-R3", "crash-R2"])
     driver.press(.character(" "))
-    driver.finish()
+    driver.finishPendingWork()
     #expect(driver.model.history.branches.map(\.name) == ["main", "crash-R2"])
     #expect(
       driver.model.lesson?.reachedMoments == [
@@ -201,6 +204,6 @@ import Testing
   @Test func `a short run finishes at once and leaves no pending work`() throws {
     var driver = try driver()
     driver.command("run 100ms")
-    #expect(!driver.model.isWorking && driver.text.told("run 100ms"))
+    #expect(!driver.model.isWorking && driver.text.containsWords("run 100ms"))
   }
 }

@@ -23,10 +23,12 @@ import Testing
     ("T c", "a branch is selected, not a replica"),
     ("Q / x", "the PRE-PREPARE from R0 to R0 is not in flight"),
   ])
-  func `a key that does not apply to the selection explains why and changes nothing`(keys: String, answer: String) throws {
+  func `a key that does not apply to the selection explains why and changes nothing`(
+    keys: String, notice: String
+  ) throws {
     var driver = try ScreenDriver("")
     driver.keys(keys)
-    driver.expect(answer)
+    driver.expect(notice)
     #expect(driver.model.history.end == 1)
   }
 
@@ -41,11 +43,13 @@ import Testing
     #expect(driver.model.selection == .replica(ReplicaID(replica)))
   }
 
-  @Test func `a command naming a message kind that the protocol lacks is rejected with a hint`() throws {
+  @Test func `a command naming a message kind that the protocol lacks is rejected with a hint`()
+    throws
+  {
     var driver = try ScreenDriver("protocol=vr")
     driver.command("deliver each VIEW-CHANGE")
     #expect(
-      driver.model.prompt.refusal?.contains(#/sends no VIEW-CHANGE.*DO-VIEW-CHANGE/#) == true,
+      driver.model.prompt.rejection?.contains(#/sends no VIEW-CHANGE.*DO-VIEW-CHANGE/#) == true,
       "\(driver.text)")
   }
 
@@ -103,13 +107,14 @@ import Testing
     driver.expect("4 check and enter ✓", "R1, R2 and R3 entered view 1")
   }
 
-  @Test func `a command that affects only one of several copies of a message reports that`() throws {
+  @Test func `a command that affects only one of several copies of a message reports that`() throws
+  {
     var driver = try newView()
     driver.command("drop NEW-VIEW")
     driver.expect("took 1 of 3 copies, the one to R0; `drop each NEW-VIEW *>*` takes all")
-    var said: [String] = []
-    _ = driver.model.handleLine("hold NEW-VIEW *>*") { said.append($0) }
-    #expect(said.last?.contains("took 1 of 2 copies, the one to R2") == true, "\(said)")
+    var output: [String] = []
+    _ = driver.model.handleLine("hold NEW-VIEW *>*") { output.append($0) }
+    #expect(output.last?.contains("took 1 of 2 copies, the one to R2") == true, "\(output)")
     driver.command("drop NEW-VIEW R1>R3")
     #expect(driver.model.notice?.text == "drop NEW-VIEW R1>R3")
   }

@@ -11,31 +11,35 @@ import Testing
   private static let actionKeys: [Key] = "crdeuf&gxwGXW".map(Key.character) + [.control("x")]
 
   @Test(arguments: ["", "auth=macs", "n=7 spare=1", "protocol=vr", "protocol=paxos"])
-  func `action keys act on the highlighted item, for every selectable item on every tab`(_ settings: String) throws {
-    var seen: Set<String> = []
+  func `action keys act on the highlighted item, for every selectable item on every tab`(
+    _ settings: String
+  ) throws {
+    var coveredSelections: Set<String> = []
     for seed in Seeds.part(0, of: 1, outOf: 3) {
       let run = try randomRun(settings, seed)
       for tab in Tab.allCases {
-        var shown = run
-        shown.model.start(on: tab)
-        shown.press(.function(12))
-        for selected in selections(from: shown) {
-          let place = Comment(
+        var tabDriver = run
+        tabDriver.model.start(on: tab)
+        tabDriver.press(.function(12))
+        for selected in selections(from: tabDriver) {
+          let context = Comment(
             rawValue: "PBFT_SEED=\(seed), \(tab), \(selected.model.selection)\n\(selected.text)")
-          expectHighlight(selected, place)
-          if Self.actionKeys.map({ expectCommands(for: $0, selected, place) }).contains(true) {
-            seen.insert("\(tab) \("\(selected.model.selection)".prefix { $0 != "(" })")
+          expectHighlight(selected, context)
+          if Self.actionKeys.map({ expectCommands(for: $0, selected, context) }).contains(true) {
+            coveredSelections.insert("\(tab) \("\(selected.model.selection)".prefix { $0 != "(" })")
           }
         }
       }
     }
-    let wanted = [
+    let requiredSelections = [
       "cluster replica", "cluster copy", "network link", "network copy", "diagram copy",
       "ladder message", "view-change copy", "message copy",
     ]
-    if Seeds.chosen == nil {
+    if Seeds.fromEnvironment == nil {
       #expect(
-        seen.isSuperset(of: wanted + (settings.isEmpty ? ["quorums copy"] : [])), "\(seen.sorted())"
+        coveredSelections.isSuperset(
+          of: requiredSelections + (settings.isEmpty ? ["quorums copy"] : [])),
+        "\(coveredSelections.sorted())"
       )
     }
   }
@@ -56,7 +60,7 @@ import Testing
   private func selections(from start: ScreenDriver) -> [ScreenDriver] {
     var found: [SelectedItem: ScreenDriver] = [start.model.selection: start]
     var order = [start.model.selection]
-    func note(_ driver: ScreenDriver) {
+    func recordIfNew(_ driver: ScreenDriver) {
       guard driver.model.tab == start.model.tab, driver.model.overlay == nil,
         driver.model.history.step == start.model.history.step,
         case let selection = driver.model.selection, found[selection] == nil
@@ -68,14 +72,14 @@ import Testing
       var driver = start
       for _ in 0..<24 where driver.model.overlay == nil {
         driver.press(key)
-        note(driver)
+        recordIfNew(driver)
       }
     }
     for y in 2..<19 {
       for x in stride(from: y % 9, to: 80, by: 9) {
         var driver = start
         driver.mouse(.press, x, y)
-        note(driver)
+        recordIfNew(driver)
       }
     }
     return order.compactMap { found[$0] }
@@ -83,49 +87,50 @@ import Testing
 
   /// Checks that the selection is highlighted, and that clicking the highlight opens the actions
   /// for the same item.
-  private func expectHighlight(_ driver: ScreenDriver, _ place: Comment) {
-    let (selection, picture) = (driver.model.selection, driver.picture(80, 24))
+  private func expectHighlight(_ driver: ScreenDriver, _ context: Comment) {
+    let (selection, screen) = (driver.model.selection, driver.render(80, 24))
     let marked = (2..<19).flatMap { y in (0..<80).map { Position(x: $0, y: y) } }.filter {
-      let cell = picture[$0.x, $0.y]
+      let cell = screen[$0.x, $0.y]
       return cell.style.emphasis.contains(.reverse) || cell.style.role == .focus
     }
     switch selection {
     case .other: return
     case .replica(let id):
-      let heavy = picture.text.contains(#/┏ R\d+/#) ? picture.text : ""
-      let text = String(marked.map { Character(picture[$0.x, $0.y].glyph) })
+      let textWithFocusBorder = screen.text.contains(#/┏ R\d+/#) ? screen.text : ""
+      let text = String(marked.map { Character(screen[$0.x, $0.y].glyph) })
       #expect(
-        heavy.contains("┏ \(id) ") || text.contains("\(id.index)")
-          || picture.text.contains("Selected: \(id) "), place)
+        textWithFocusBorder.contains("┏ \(id) ") || text.contains("\(id.index)")
+          || screen.text.contains("Selected: \(id) "), context)
     case .link, .copy, .message:
-      #expect(!picture.text.contains("┏ R"), place)
+      #expect(!screen.text.contains("┏ R"), context)
       let opensMenu = marked.contains { position in
         var clicked = driver
         clicked.mouse(.press, position.x, position.y)
         return clicked.model.selection == selection
           && (clicked.model.shown(ActionsMenu.self)?.choice == 0 || clicked.model.notice != nil)
       }
-      #expect(opensMenu, place)
+      #expect(opensMenu, context)
     }
     guard driver.model.tab == .viewChange, case .copy(let copy) = selection,
-      let cell = marked.last(where: { picture[$0.x, $0.y].glyph == "[" })
+      let cell = marked.last(where: { screen[$0.x, $0.y].glyph == "[" })
     else { return }
     // The row of the cell names the sender, and its column the recipient.
-    let rows = picture.text.split(separator: "\n", omittingEmptySubsequences: false).map(Array.init)
+    let rows = screen.text.split(separator: "\n", omittingEmptySubsequences: false).map(Array.init)
     let heading = rows.first { String($0).hasPrefix(" from") } ?? []
     #expect(
       String(heading.dropFirst(cell.x + 1)).replacing("to ", with: "").hasPrefix("\(copy.to)"),
-      place)
-    let isResult = copy.kind == .newView || copy.kind == .startView
+      context)
+    let startsView = copy.kind == .newView || copy.kind == .startView
     #expect(
-      String(rows[cell.y]).hasPrefix(isResult ? " \(copy.kind.rawValue)" : " \(copy.from) "), place)
+      String(rows[cell.y]).hasPrefix(startsView ? " \(copy.kind.rawValue)" : " \(copy.from) "),
+      context)
   }
 
   /// Presses a key and checks that it either issues a command for the selected item or is rejected
   /// with a notice.
   ///
   /// Returns whether a command was issued.
-  private func expectCommands(for key: Key, _ before: ScreenDriver, _ place: Comment) -> Bool {
+  private func expectCommands(for key: Key, _ before: ScreenDriver, _ context: Comment) -> Bool {
     var driver = before
     driver.press(key)
     let world = before.model.world
@@ -134,37 +139,38 @@ import Testing
     }.map(\.command)
     guard let first = commands.first else {
       #expect(
-        driver.model.notice?.isRefusal == true || driver.model.activeFilter?.isEmpty == false,
-        "\(key) \(place)")
+        driver.model.notice?.isError == true || driver.model.activeFilter?.isEmpty == false,
+        "\(key) \(context)")
       return false
     }
     let selection = before.model.selection
     let names = first.text.split { !$0.isLetter && !$0.isNumber }.map(String.init)
     switch selection {
-    case .other: Issue.record("\(key) gave \(first.text): \(place)")
+    case .other: Issue.record("\(key) gave \(first.text): \(context)")
     case .replica(let id):
       #expect(
         names.filter { $0.wholeMatch(of: #/R\d+/#) != nil }.first == "\(id)",
-        "\(first.text) \(place)")
+        "\(first.text) \(context)")
     case .link(let pair):
-      #expect(first.text.contains(" \(pair.first)<>\(pair.second)"), "\(first.text) \(place)")
+      #expect(first.text.contains(" \(pair.first)<>\(pair.second)"), "\(first.text) \(context)")
     case .copy, .message:
-      let isForAll = !"gxw".map(Key.character).contains(key)
+      let affectsAllCopies = !"gxw".map(Key.character).contains(key)
       let selected = world.inFlight.filter { selection.copies.compactMap(\.id).contains($0.id) }
-      #expect(!selected.isEmpty, place)
+      #expect(!selected.isEmpty, context)
       for envelope in selected {
-        #expect(selection.copies.contains(MessageCopy(envelope)), place)
+        #expect(selection.copies.contains(MessageCopy(envelope)), context)
         let isHolding = key == .character("w") || key == .character("W")
         #expect(
           isHolding || !driver.model.world.inFlight.contains { $0.id == envelope.id },
-          "\(key) \(place)")
+          "\(key) \(context)")
       }
       let untouched = world.inFlight.filter { envelope in
         !selected.contains(envelope)
-          && !(isForAll && envelope.from == selected.first?.from
+          && !(affectsAllCopies && envelope.from == selected.first?.from
             && envelope.message.kind == selected.first?.message.kind)
       }
-      #expect(untouched.allSatisfy(driver.model.world.inFlight.contains), "\(first.text) \(place)")
+      #expect(
+        untouched.allSatisfy(driver.model.world.inFlight.contains), "\(first.text) \(context)")
     }
     return true
   }

@@ -32,10 +32,11 @@ extension CellBuffer {
 extension Role {
   /// Every style role with its name.
   static let named: [(name: String, role: Role)] = [
-    ("plain", .plain), ("quiet", .quiet), ("header", .header), ("alarm", .alarm),
+    ("plain", .plain), ("quiet", .quiet), ("header", .header), ("alarm", .alert),
     ("frame", .frame), ("focus", .focus), ("pre-prepare", .prePrepare), ("prepare", .prepare),
     ("commit", .commit), ("view-change", .viewChange), ("fault", .fault), ("client", .client),
-    ("upkeep", .upkeep), ("done", .done), ("leader", .leader), ("label", .label), ("key", .key),
+    ("upkeep", .maintenance), ("done", .done), ("leader", .leader), ("label", .label),
+    ("key", .key),
     ("lesson", .lesson), ("notice", .notice),
     ("digest-a", .digestA), ("digest-b", .digestB), ("digest-c", .digestC), ("digest-d", .digestD),
   ]

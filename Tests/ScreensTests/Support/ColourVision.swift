@@ -31,7 +31,7 @@ enum ColourVision: CaseIterable {
 
 extension RGB {
   /// The red, green and blue components, converted from sRGB to linear values between 0 and 1.
-  fileprivate var light: [Double] {
+  fileprivate var linearComponents: [Double] {
     [red, green, blue].map { part in
       let value = Double(part) / 255
       return value <= 0.04045 ? value / 12.92 : pow((value + 0.055) / 1.055, 2.4)
@@ -39,7 +39,7 @@ extension RGB {
   }
 
   /// The relative luminance, from which contrast ratios are computed.
-  var luminance: Double { zip([0.2126, 0.7152, 0.0722], light).map(*).reduce(0, +) }
+  var luminance: Double { zip([0.2126, 0.7152, 0.0722], linearComponents).map(*).reduce(0, +) }
 }
 
 /// A colour in CIELAB.
@@ -51,8 +51,9 @@ struct Lab {
   }
 
   /// Converts a colour to CIELAB as it is perceived with the given kind of colour vision.
-  init(_ colour: RGB, as sight: ColourVision) {
-    let seen = sight.matrix.map { row in min(max(zip(row, colour.light).map(*).reduce(0, +), 0), 1)
+  init(_ colour: RGB, as vision: ColourVision) {
+    let perceived = vision.matrix.map { row in
+      min(max(zip(row, colour.linearComponents).map(*).reduce(0, +), 0), 1)
     }
     let toXYZ = [
       [0.4124564, 0.3575761, 0.1804375], [0.2126729, 0.7151522, 0.0721750],
@@ -60,7 +61,7 @@ struct Lab {
     ]
     let white = [0.95047, 1, 1.08883]
     let f = zip(toXYZ, white).map { row, white in
-      let part = zip(row, seen).map(*).reduce(0, +) / white
+      let part = zip(row, perceived).map(*).reduce(0, +) / white
       return part > 216.0 / 24389 ? cbrt(part) : (24389.0 / 27 * part + 16) / 116
     }
     self.init(116 * f[1] - 16, 500 * (f[0] - f[1]), 200 * (f[1] - f[2]))
@@ -79,21 +80,27 @@ struct Lab {
     }
     let (h1, h2) = (hue(b, a1), hue(other.b, a2))
     let isGrey = c1 * c2 == 0
-    var turn = isGrey ? 0 : h2 - h1
-    if turn > 180 { turn -= 360 } else if turn < -180 { turn += 360 }
-    var mean = isGrey ? h1 + h2 : (h1 + h2) / 2
-    if !isGrey, abs(h1 - h2) > 180 { mean += h1 + h2 < 360 ? 180 : -180 }
-    let light = (lightness + other.lightness) / 2 - 50
+    var hueDifference = isGrey ? 0 : h2 - h1
+    if hueDifference > 180 {
+      hueDifference -= 360
+    } else if hueDifference < -180 {
+      hueDifference += 360
+    }
+    var meanHue = isGrey ? h1 + h2 : (h1 + h2) / 2
+    if !isGrey, abs(h1 - h2) > 180 { meanHue += h1 + h2 < 360 ? 180 : -180 }
+    let lightnessOffset = (lightness + other.lightness) / 2 - 50
     let c = (c1 + c2) / 2
     let t =
-      1 - 0.17 * cos(radians(mean - 30)) + 0.24 * cos(radians(2 * mean))
-      + 0.32 * cos(radians(3 * mean + 6)) - 0.20 * cos(radians(4 * mean - 63))
+      1 - 0.17 * cos(radians(meanHue - 30)) + 0.24 * cos(radians(2 * meanHue))
+      + 0.32 * cos(radians(3 * meanHue + 6)) - 0.20 * cos(radians(4 * meanHue - 63))
     let lightPart =
-      (other.lightness - lightness) / (1 + 0.015 * light * light / sqrt(20 + light * light))
+      (other.lightness - lightness)
+      / (1 + 0.015 * lightnessOffset * lightnessOffset
+        / sqrt(20 + lightnessOffset * lightnessOffset))
     let chromaPart = (c2 - c1) / (1 + 0.045 * c)
-    let huePart = 2 * sqrt(c1 * c2) * sin(radians(turn) / 2) / (1 + 0.015 * c * t)
+    let huePart = 2 * sqrt(c1 * c2) * sin(radians(hueDifference) / 2) / (1 + 0.015 * c * t)
     let rotation =
-      -sin(radians(60 * exp(-pow((mean - 275) / 25, 2)))) * 2
+      -sin(radians(60 * exp(-pow((meanHue - 275) / 25, 2)))) * 2
       * sqrt(pow(c, 7) / (pow(c, 7) + pow(25, 7)))
     return sqrt(
       lightPart * lightPart + chromaPart * chromaPart + huePart * huePart

@@ -4,9 +4,9 @@ import Testing
 
 /// Checks that a screen's text matches the named golden file.
 func expectGolden(
-  _ picture: CellBuffer, _ name: String, sourceLocation: SourceLocation = #_sourceLocation
+  _ screen: CellBuffer, _ name: String, sourceLocation: SourceLocation = #_sourceLocation
 ) throws {
-  try expectGolden(picture.text, name, sourceLocation: sourceLocation)
+  try expectGolden(screen.text, name, sourceLocation: sourceLocation)
 }
 
 /// Checks that a text matches the named golden file.

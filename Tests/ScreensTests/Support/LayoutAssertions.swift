@@ -10,14 +10,16 @@ import Testing
 func expectValidLayout(
   _ model: Model, _ size: Size, _ context: String, sourceLocation: SourceLocation = #_sourceLocation
 ) {
-  let picture = draw(model, size)
+  let screen = draw(model, size)
   let name =
     "\(context) \(size.columns)x\(size.rows) big \(model.display.isBig) zoomed \(model.display.isZoomed) step \(model.history.step)"
-  let all = parts(of: model, size)
-  guard size.columns >= leastSize.columns, size.rows >= leastSize.rows else { return }
-  expectDisjoint(all, size, name, sourceLocation: sourceLocation)
-  for part in all { expectInside(part, size, name, sourceLocation: sourceLocation) }
-  let footer = picture.lines(of: Region(x: 0, y: size.rows - 1, columns: size.columns, rows: 1))[0]
+  let screenParts = parts(of: model, size)
+  guard size.columns >= minimumScreenSize.columns, size.rows >= minimumScreenSize.rows else {
+    return
+  }
+  expectDisjoint(screenParts, size, name, sourceLocation: sourceLocation)
+  for part in screenParts { expectInside(part, size, name, sourceLocation: sourceLocation) }
+  let footer = screen.lines(of: Region(x: 0, y: size.rows - 1, columns: size.columns, rows: 1))[0]
   // While letters go to a search filter, the footer offers no letter as a key.
   let isSearching = model.activeFilter != nil
   #expect(
@@ -25,7 +27,7 @@ func expectValidLayout(
     sourceLocation: sourceLocation)
   let hints = footer.split(separator: "  ").filter { $0.contains(" ") }.count
   #expect(hints >= 5, "\(name): \(footer)", sourceLocation: sourceLocation)
-  let header = picture.lines(of: Region(x: 0, y: 0, columns: size.columns, rows: 1))[0]
+  let header = screen.lines(of: Region(x: 0, y: 0, columns: size.columns, rows: 1))[0]
   let guarantee = model.world.guarantee
   #expect(
     header.contains("\(guarantee.count)/\(guarantee.faultsTolerated ?? 0)"), "\(name): \(header)",
@@ -40,9 +42,9 @@ func expectValidLayout(
     footer.contains(keys), "\(name): \(footer)",
     sourceLocation: sourceLocation)
   if model.tab == .cluster, !model.display.isZoomed {
-    let shown = all.filter { !$0.region.isEmpty }.map(\.name)
+    let visiblePartNames = screenParts.filter { !$0.region.isEmpty }.map(\.name)
     #expect(
-      model.world.machines.allSatisfy { shown.contains("\($0)") }, "\(name)",
+      model.world.machines.allSatisfy { visiblePartNames.contains("\($0)") }, "\(name)",
       sourceLocation: sourceLocation)
   }
 }
@@ -50,15 +52,15 @@ func expectValidLayout(
 /// Checks that every part lies inside the screen, and that no two parts overlap unless one is a
 /// window.
 func expectDisjoint(
-  _ all: [ScreenPart], _ size: Size, _ name: String,
+  _ screenParts: [ScreenPart], _ size: Size, _ name: String,
   sourceLocation: SourceLocation = #_sourceLocation
 ) {
   let screen = Region(size: size)
-  for (place, part) in all.enumerated() where !part.region.isEmpty {
+  for (index, part) in screenParts.enumerated() where !part.region.isEmpty {
     #expect(
       part.region.intersection(screen) == part.region, "\(name): \(part.name)",
       sourceLocation: sourceLocation)
-    for other in all[(place + 1)...] where !other.isOver && !part.isOver {
+    for other in screenParts[(index + 1)...] where !other.isOverlay && !part.isOverlay {
       #expect(
         part.region.intersection(other.region).isEmpty, "\(name): \(part.name), \(other.name)",
         sourceLocation: sourceLocation)
@@ -71,13 +73,13 @@ private func expectInside(
   _ part: ScreenPart, _ size: Size, _ name: String, sourceLocation: SourceLocation
 ) {
   let untouched = Cell(" ", Style(Role(255)))
-  var alone = CellBuffer(size: size, filledWith: untouched)
-  part.draw(&alone)
-  let drawn = alone
-  alone.fill(part.region, with: untouched)
-  guard alone != CellBuffer(size: size, filledWith: untouched) else { return }
+  var buffer = CellBuffer(size: size, filledWith: untouched)
+  part.draw(&buffer)
+  let drawn = buffer
+  buffer.fill(part.region, with: untouched)
+  guard buffer != CellBuffer(size: size, filledWith: untouched) else { return }
   for y in 0..<size.rows {
-    for x in 0..<size.columns where alone[x, y] != untouched {
+    for x in 0..<size.columns where buffer[x, y] != untouched {
       Issue.record(
         "\(name): \(part.name) draws \"\(drawn[x, y].glyph)\" at \(x),\(y) outside \(part.region)",
         sourceLocation: sourceLocation)

@@ -15,12 +15,12 @@ extension Model {
   var messageTab: MessageTab { tabs[MessageTab.self] }
   var ladderDrawing: LadderDrawing { LadderDrawing(scene: Scene(self), tab: tabs[LadderTab.self]) }
   var quorumsDrawing: QuorumsDrawing { tabs[QuorumsTab.self].drawing(Scene(self)) }
-  var shownNumber: SequenceNumber { quorumsDrawing.shownNumber }
+  var shownSequence: SequenceNumber { quorumsDrawing.shownSequence }
   var viewChangeTable: ViewChangeTable { tabs[ViewChangeTab.self].table(in: Scene(self)) }
   var ladderFilterLines: [LadderFilterLine] { LadderFilterWindow().options(in: world) }
 
   var shownDiagram: MessageDiagram {
-    DiagramDrawing(scene: Scene(self), chosen: tabs[DiagramTab.self].subject).shownDiagram
+    DiagramDrawing(scene: Scene(self), selectedSubject: tabs[DiagramTab.self].subject).shownDiagram
   }
 
   func faultItems(_ filter: TypedFilter = TypedFilter()) -> [FaultMenuItem] {
@@ -29,7 +29,7 @@ extension Model {
 
   func viewChangeLines(for words: [String]) -> [String]? {
     var tab = ViewChangeTab()
-    return tab.viewChangeLines(for: words, in: Scene(plain))
+    return tab.viewChangeLines(for: words, in: Scene(plainModel))
   }
 
   /// The selected message copies that are still in flight.

@@ -7,14 +7,14 @@ import Simulation
 struct ParsedQuorumsTab {
   private var cells: [String: String] = [:]
 
-  init?(_ picture: CellBuffer) {
-    let rows = picture.lines(of: picture.region).map(Array.init)
+  init?(_ screen: CellBuffer) {
+    let rows = screen.lines(of: screen.region).map(Array.init)
     guard
       let heading = rows.firstIndex(where: {
         String($0).contains(" seq ") && String($0).contains("R3") && String($0).contains("▲▼")
       })
     else { return nil }
-    let places = (0..<16).compactMap { index -> Int? in
+    let columnStarts = (0..<16).compactMap { index -> Int? in
       let name = Array("R\(index)")
       return rows[heading].indices.dropFirst(10).first { rows[heading][$0...].starts(with: name) }
         .map { $0 - 1 }
@@ -22,7 +22,7 @@ struct ParsedQuorumsTab {
     var kind = "PRE-PREPARE"
     for row in rows[(heading + 1)...] {
       // A label may be preceded by the change marker "›".
-      let label = String(row.prefix(places.first ?? 0)).split { $0 == " " || $0 == "›" }
+      let label = String(row.prefix(columnStarts.first ?? 0)).split { $0 == " " || $0 == "›" }
         .map(String.init)
       guard let first = label.first else { continue }
       if first == "now" || first == "vote" { break }
@@ -32,8 +32,8 @@ struct ParsedQuorumsTab {
         kind = first
         key = "\(kind) tally"
       }
-      for (index, x) in places.enumerated() {
-        let end = index + 1 < places.count ? places[index + 1] : row.count
+      for (index, x) in columnStarts.enumerated() {
+        let end = index + 1 < columnStarts.count ? columnStarts[index + 1] : row.count
         var text = String(row[min(x, end)..<end])
         while text.hasSuffix(" ") { text.removeLast() }
         cells["\(key) \(index)"] = text

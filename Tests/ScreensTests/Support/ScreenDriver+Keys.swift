@@ -10,13 +10,13 @@ extension ScreenDriver {
   /// of presses.
   @discardableResult
   mutating func keys(_ line: String) -> Int {
-    let named: [Substring: Key] = [
+    let namedKeys: [Substring: Key] = [
       "up": .up, "down": .down, "left": .left, "right": .right, "enter": .enter, "esc": .escape,
       "tab": .tab, "del": .delete, "bksp": .backspace, "^x": .control("x"),
       "space": .character(" "),
     ]
     let words = line.split(separator: " ")
-    for word in words { press(named[word] ?? .character(Character(String(word)))) }
+    for word in words { press(namedKeys[word] ?? .character(Character(String(word)))) }
     return words.count
   }
 
@@ -43,7 +43,9 @@ extension ScreenDriver {
   func expect(_ texts: String..., sourceLocation: SourceLocation = #_sourceLocation) {
     let screen = draw(model, size).text
     for words in texts {
-      #expect(screen.told(words), "\(words) is not on\n\(screen)", sourceLocation: sourceLocation)
+      #expect(
+        screen.containsWords(words), "\(words) is not on\n\(screen)", sourceLocation: sourceLocation
+      )
     }
   }
 

@@ -42,21 +42,21 @@ struct ScreenDriver {
     press(.enter)
   }
 
-  func picture(_ columns: Int, _ rows: Int) -> CellBuffer {
+  func render(_ columns: Int, _ rows: Int) -> CellBuffer {
     draw(model, Size(columns: columns, rows: rows))
   }
 
-  var text: String { picture(80, 24).text }
+  var text: String { render(80, 24).text }
 
   /// The screen's text without the timeline row, which shows the length of the history.
-  var page: String {
+  var textWithoutTimeline: String {
     let rows = text.split(separator: "\n", omittingEmptySubsequences: false)
     return (rows.prefix(22) + rows.suffix(1)).joined(separator: "\n")
   }
 
   /// Returns the text of the timeline row at the given screen size.
   func timeline(_ columns: Int = 80, _ rows: Int = 24) -> String {
-    let lines = picture(columns, rows).text.split(
+    let lines = render(columns, rows).text.split(
       separator: "\n", omittingEmptySubsequences: false)
     return lines.count == rows ? String(lines[rows - 2]) : ""
   }
@@ -128,7 +128,7 @@ extension ScreenDriver {
   var scene: Scene { Scene(model) }
 
   var network: NetworkPicture {
-    NetworkDrawing(scene: scene).networkPicture(BodyLayout(scene).rest)
+    NetworkDrawing(scene: scene).networkPicture(BodyLayout(scene).tabContent)
   }
 
   /// Sends ticks until playback reaches the next event.
@@ -151,19 +151,19 @@ extension ScreenDriver {
 extension LadderDrawing {
   /// The sequence diagram of the whole run, built as a single chunk.
   var wholeLadder: SequenceDiagram {
-    var piece = SequenceDiagramChunk(from: 1)
-    history.visit(1...world.step) { piece.append($0) }
+    var chunk = SequenceDiagramChunk(from: 1)
+    history.visit(1...world.step) { chunk.append($0) }
     return SequenceDiagram(
       diagramRows: display.foldsStatus
-        ? piece.diagramRows.withStatusFolded : piece.diagramRows,
-      pieces: [piece])
+        ? chunk.diagramRows.withStatusFolded : chunk.diagramRows,
+      chunks: [chunk])
   }
 }
 
 extension String {
   /// Returns whether this screen text contains the words, ignoring line breaks, extra spaces and
   /// vertical borders.
-  func told(_ words: String) -> Bool {
+  func containsWords(_ words: String) -> Bool {
     replacing(#/[\s┃│]+/#, with: " ").contains(words)
   }
 }
@@ -172,7 +172,7 @@ extension ScreenDriver {
   /// Runs pending work for the given time, on a fake clock that advances by one millisecond each
   /// time it is read.
   @discardableResult
-  mutating func goOn(milliseconds: Int) -> UpdateEffect {
+  mutating func runPendingWork(milliseconds: Int) -> UpdateEffect {
     var time = 0
     return model.proceed(until: .milliseconds(milliseconds)) {
       time += 1
@@ -181,7 +181,7 @@ extension ScreenDriver {
   }
 
   /// Runs all pending work to completion, in time slices of the given length.
-  mutating func finish(by milliseconds: Int = 70) {
-    while model.isWorking { goOn(milliseconds: milliseconds) }
+  mutating func finishPendingWork(by milliseconds: Int = 70) {
+    while model.isWorking { runPendingWork(milliseconds: milliseconds) }
   }
 }

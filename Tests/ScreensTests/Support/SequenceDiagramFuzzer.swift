@@ -24,15 +24,17 @@ struct SequenceDiagramFuzzer {
 
   mutating func below(_ bound: Int) -> Int { Int(source.next() >> 33) % bound }
 
-  private mutating func replica() -> ReplicaID { ReplicaID(below(history.world.replicas.count)) }
+  private mutating func randomReplica() -> ReplicaID {
+    ReplicaID(below(history.world.replicas.count))
+  }
 
   /// Injects or repairs one random fault, ignoring a command that fails.
   mutating func injectRandomFault() {
-    let link = LinkPattern(from: .replica(replica()), to: .replica(replica()))
+    let link = LinkPattern(from: .replica(randomReplica()), to: .replica(randomReplica()))
     let inFlight = history.world.inFlight
     let message =
       inFlight.isEmpty ? nil : MessageReference.number(inFlight[below(inFlight.count)].id)
-    let one = replica()
+    let target = randomReplica()
     var command: Command?
     switch below(14) {
     case 0: command = .lose(link, percent: 30)
@@ -43,83 +45,93 @@ struct SequenceDiagramFuzzer {
     case 6, 7: command = message.map { .duplicate($0) }
     case 8: command = message.map { .hold($0) }
     case 9: command = message.map { .deliver($0) }
-    case 10: command = history.world.isCrashed(one) ? .restart(one) : nil
-    case 11: command = history.world.faultCount == 0 ? .crash(one) : .restart(one)
-    case 12: command = history.world.faultCount == 0 ? .silence(one) : nil
-    default: command = .fire(.replica(one), .viewChange)
+    case 10: command = history.world.isCrashed(target) ? .restart(target) : nil
+    case 11: command = history.world.faultCount == 0 ? .crash(target) : .restart(target)
+    case 12: command = history.world.faultCount == 0 ? .silence(target) : nil
+    default: command = .fire(.replica(target), .viewChange)
     }
     if let command { _ = try? history.perform(command) }
   }
 
   /// The outcome of one message copy, found by scanning the whole trace.
-  struct Fact: Equatable, CustomStringConvertible {
+  struct ExpectedDelivery: Equatable, CustomStringConvertible {
     let from: Principal
     let to: Principal
     let message: Message
-    var fate: DeliveryStatus.Category
+    var status: DeliveryStatus.Category
     var time: Instant?
     var isOvertaken = false
     /// The ID of the copy that this one duplicates, if any.
-    var repeats: Int?
+    var originalID: Int?
     /// Whether the recipient has stored the message for a view that it has not entered yet.
-    var isForLater = false
+    var isKeptForLaterView = false
 
-    var description: String { "\(from)>\(to) \(message.kind.rawValue) \(fate) \(isOvertaken)" }
+    var description: String { "\(from)>\(to) \(message.kind.rawValue) \(status) \(isOvertaken)" }
   }
 
   /// Scans the trace up to the current step and returns the outcome of every message copy, by ID.
-  static func facts(of history: History) -> [Int: Fact] {
-    var facts: [Int: Fact] = [:]
+  static func expectedDeliveries(of history: History) -> [Int: ExpectedDelivery] {
+    var expectedDeliveries: [Int: ExpectedDelivery] = [:]
     var arrivals: [(id: Int, from: Principal, to: Principal)] = []
     for traceEvent in history.traceEvents(in: 1...max(history.step, 1)).prefix(history.step)
       .joined()
     {
-      switch traceEvent.kind.ofEither {
+      switch traceEvent.kind.unwrappingTwin {
       case .send(let id, let message, let from, let to, _):
-        facts[id] = Fact(from: from, to: to, message: message, fate: .onItsWay)
-      case .duplicate(let id, let other, let message, let from, let to, _):
-        facts[id] = Fact(from: from, to: to, message: message, fate: .onItsWay, repeats: other)
-      case .receive(let id, _, let from, let to, let finding):
-        facts[id]?.fate = finding.mark
-        facts[id]?.time = traceEvent.time
-        facts[id]?.isForLater = finding.rule == .higherViewKept && finding.verdict == .kept
-        facts[id]?.isOvertaken = arrivals.contains { $0.id > id && $0.from == from && $0.to == to }
+        expectedDeliveries[id] = ExpectedDelivery(
+          from: from, to: to, message: message, status: .inFlight)
+      case .duplicate(let id, let original, let message, let from, let to, _):
+        expectedDeliveries[id] = ExpectedDelivery(
+          from: from, to: to, message: message, status: .inFlight, originalID: original)
+      case .receive(let id, _, let from, let to, let result):
+        expectedDeliveries[id]?.status = result.deliveryCategory
+        expectedDeliveries[id]?.time = traceEvent.time
+        expectedDeliveries[id]?.isKeptForLaterView =
+          result.rule == .higherViewKept && result.verdict == .kept
+        expectedDeliveries[id]?.isOvertaken = arrivals.contains {
+          $0.id > id && $0.from == from && $0.to == to
+        }
         arrivals.append((id, from, to))
       case .drop(let id, let message, let from, let to, let loss):
-        if facts[id] == nil { facts[id] = Fact(from: from, to: to, message: message, fate: .lost) }
-        facts[id]?.fate = loss == .withheld ? .withheld : .lost
-        facts[id]?.time = traceEvent.time
-      case .observed(.replica(let replica), .judgedLater(let message, let finding)):
-        // The deferred verdict applies to every stored copy of the message.
-        for id in facts.keys.sorted() {
-          guard let fact = facts[id], fact.isForLater, fact.to == .replica(replica),
-            fact.message == message
-          else { continue }
-          facts[id]?.fate = finding.mark
-          facts[id]?.time = traceEvent.time
-          facts[id]?.isForLater = false
+        if expectedDeliveries[id] == nil {
+          expectedDeliveries[id] = ExpectedDelivery(
+            from: from, to: to, message: message, status: .lost)
         }
-      case .hold(let id, _, _, _): facts[id]?.fate = .held
-      case .release(let id, _, _, _, _): facts[id]?.fate = .onItsWay
+        expectedDeliveries[id]?.status = loss == .withheld ? .withheld : .lost
+        expectedDeliveries[id]?.time = traceEvent.time
+      case .observed(.replica(let replica), .judgedLater(let message, let result)):
+        // The deferred verdict applies to every stored copy of the message.
+        for id in expectedDeliveries.keys.sorted() {
+          guard let delivery = expectedDeliveries[id], delivery.isKeptForLaterView,
+            delivery.to == .replica(replica),
+            delivery.message == message
+          else { continue }
+          expectedDeliveries[id]?.status = result.deliveryCategory
+          expectedDeliveries[id]?.time = traceEvent.time
+          expectedDeliveries[id]?.isKeptForLaterView = false
+        }
+      case .hold(let id, _, _, _): expectedDeliveries[id]?.status = .held
+      case .release(let id, _, _, _, _): expectedDeliveries[id]?.status = .inFlight
       default: break
       }
     }
-    return facts
+    return expectedDeliveries
   }
 }
 
 extension Model {
   /// Returns the visible rows of the Ladder tab, each with the delivery outcomes of its message
   /// copies.
-  func seenOnLadder(_ rows: Int) -> [(diagramRow: SequenceDiagramRow, outcomes: [DeliveryOutcome])]
-  {
-    let sheet = self.ladderDrawing.visibleSequenceDiagram(rows)
+  func visibleLadderRows(_ rows: Int) -> [(
+    diagramRow: SequenceDiagramRow, outcomes: [DeliveryOutcome]
+  )] {
+    let diagram = self.ladderDrawing.visibleSequenceDiagram(rows)
     let inFlight = Dictionary(world.inFlight.map { ($0.id, $0) }) { first, _ in first }
-    return sheet.diagramRows.map { diagramRow in
+    return diagram.diagramRows.map { diagramRow in
       (
         diagramRow,
         diagramRow.copies.map {
-          sheet.pieces.outcome(of: $0, diagramRow, upTo: world.step, inFlight: inFlight)
+          diagram.chunks.outcome(of: $0, diagramRow, upTo: world.step, inFlight: inFlight)
         }
       )
     }

@@ -10,47 +10,49 @@ import Testing
   static let sizes = [(64, 20), (80, 24), (100, 28)]
 
   @Test(arguments: Tab.allCases)
-  func `each tab's text, styles, monochrome and ASCII forms match its golden file`(_ page: Tab) throws {
+  func `each tab's text, styles, monochrome and ASCII forms match its golden file`(_ tab: Tab)
+    throws
+  {
     var driver = try GoldenState.changed.driver()
-    driver.press(.character(page.letter), .function(12))
-    #expect(driver.model.tab == page)
+    driver.press(.character(tab.letter), .function(12))
+    #expect(driver.model.tab == tab)
     for (columns, rows) in Self.sizes {
-      let picture = driver.picture(columns, rows)
-      let ascii = driver.inASCII.picture(columns, rows)
+      let screen = driver.render(columns, rows)
+      let ascii = driver.inASCII.render(columns, rows)
       #expect(ascii.isASCII)
       // The Unicode and ASCII screens have the same size.
-      #expect(picture.size == ascii.size)
-      let sheet = [
-        picture.text, "=== what each cell means", picture.styleMap,
-        "=== without colour: b bold, r reverse, u underline", picture.emphasisMap,
+      #expect(screen.size == ascii.size)
+      let sections = [
+        screen.text, "=== what each cell means", screen.styleMap,
+        "=== without colour: b bold, r reverse, u underline", screen.emphasisMap,
         "=== in plain ASCII", ascii.text,
       ]
-      try expectGolden(sheet.joined(separator: "\n"), "page-\(page)-\(columns)x\(rows)")
+      try expectGolden(sections.joined(separator: "\n"), "page-\(tab)-\(columns)x\(rows)")
     }
   }
 
   @Test(arguments: Tab.allCases)
-  func `switching the theme changes no cell's character or style role`(_ page: Tab) throws {
+  func `switching the theme changes no cell's character or style role`(_ tab: Tab) throws {
     var driver = try GoldenState.changing.driver()
-    let first = driver.picture(100, 28)
+    let first = driver.render(100, 28)
     for _ in Themes.all {
       driver.press(.character("t"), .function(12))
-      #expect(driver.picture(100, 28) == first)
+      #expect(driver.render(100, 28) == first)
     }
   }
 
   @Test
   func `each tab is in the manual and has a key of its own`() throws {
     let manual = try Checkout.text(of: "Sources/pbftscope/Manual.docc/Screen-and-keys.md")
-    let told = manual.matches(of: #/\| `([A-Z])` \| ([\w ]+) \|/#).map {
+    let documentedTabs = manual.matches(of: #/\| `([A-Z])` \| ([\w ]+) \|/#).map {
       "\($0.output.1) \($0.output.2)"
     }
-    #expect(told == Tab.allCases.map { "\($0.letter) \($0.title)" })
-    for page in Tab.allCases {
-      let deeds = KeyTable.table.filter {
-        if case .tab = $0.group { false } else { $0.keys.contains(.character(page.letter)) }
+    #expect(documentedTabs == Tab.allCases.map { "\($0.letter) \($0.title)" })
+    for tab in Tab.allCases {
+      let bindings = KeyTable.table.filter {
+        if case .tab = $0.group { false } else { $0.keys.contains(.character(tab.letter)) }
       }
-      #expect(deeds.map(\.action) == [.showTab(page)], "\(page.letter)")
+      #expect(bindings.map(\.action) == [.showTab(tab)], "\(tab.letter)")
     }
   }
 }

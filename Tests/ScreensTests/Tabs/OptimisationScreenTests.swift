@@ -9,23 +9,26 @@ import Testing
 
 /// Tests of the tabs with MACs, tentative execution, fast reads and digest replies.
 @Suite struct OptimisationScreenTests {
-  private func tab(_ keys: String, _ driver: ScreenDriver, _ columns: Int = 80, _ rows: Int = 24)
+  private func textAfterKeys(
+    _ keys: String, _ driver: ScreenDriver, _ columns: Int = 80, _ rows: Int = 24
+  )
     -> String
   {
     var driver = driver
     driver.resize(columns, rows)
     driver.type(keys)
-    return driver.picture(columns, rows).text
+    return driver.render(columns, rows).text
   }
 
-  private func message(_ id: Int, _ driver: ScreenDriver) -> String {
+  private func messageTabText(_ id: Int, _ driver: ScreenDriver) -> String {
     var driver = driver
     driver.model.showMessage(id)
     driver.resize(120, 70)
-    return driver.picture(120, 70).text
+    return driver.render(120, 70).text
   }
 
-  private func newest(_ kind: Message.Kind, _ driver: ScreenDriver, to: Int) throws -> Int {
+  private func newestMessageID(_ kind: Message.Kind, _ driver: ScreenDriver, to: Int) throws -> Int
+  {
     try #require(
       driver.model.world.inFlight.last {
         $0.message.kind == kind && $0.to == .replica(ReplicaID(to))
@@ -37,33 +40,46 @@ import Testing
     var driver = try ScreenDriver("tentative=on reads=fast", "cut COMMIT *>*", "run 500ms")
     driver.command("request bob get x")
     driver.command("run 200ms")
-    for text in [tab("", driver), tab("", driver, 120, 36), tab("1z", driver), tab("+", driver)] {
-      #expect(text.told("A tentative"), "\(text)")
+    for text in [
+      textAfterKeys("", driver), textAfterKeys("", driver, 120, 36), textAfterKeys("1z", driver),
+      textAfterKeys("+", driver),
+    ] {
+      #expect(text.containsWords("A tentative"), "\(text)")
     }
     #expect(driver.shows("1 read waiting"))
     #expect(
-      driver.told("state R1").contains { $0.told("waiting read bob/1 get x (rule read-committed)") }
+      driver.plainOutput("state R1").contains {
+        $0.containsWords("waiting read bob/1 get x (rule read-committed)")
+      }
     )
-    #expect(driver.told("replicas").contains("at R1: seq 1 A tentative (1 of 3 COMMITs)"))
-    #expect(tab("Q", driver).told("READ bob/1 0/3 · waiting"))
-    #expect(driver.told("R1 tentative 1 A and not R1 rolled back 1")[0].hasPrefix("yes"))
-    #expect(driver.told("R1 tentative 2 or R1 tentative 1 null")[0].hasPrefix("no"))
+    #expect(driver.plainOutput("replicas").contains("at R1: seq 1 A tentative (1 of 3 COMMITs)"))
+    #expect(textAfterKeys("Q", driver).containsWords("READ bob/1 0/3 · waiting"))
+    #expect(driver.plainOutput("R1 tentative 1 A and not R1 rolled back 1")[0].hasPrefix("yes"))
+    #expect(driver.plainOutput("R1 tentative 2 or R1 tentative 1 null")[0].hasPrefix("no"))
     driver.command("run until R1 rolled-back 1 A")
-    for text in [tab("", driver), tab("", driver, 120, 36), tab("1z", driver), tab("+", driver)] {
-      #expect(text.told("A rolled back") || text.told("rolled back seq 1 A in view 0"), "\(text)")
+    for text in [
+      textAfterKeys("", driver), textAfterKeys("", driver, 120, 36), textAfterKeys("1z", driver),
+      textAfterKeys("+", driver),
+    ] {
+      #expect(
+        text.containsWords("A rolled back") || text.containsWords("rolled back seq 1 A in view 0"),
+        "\(text)")
     }
-    #expect(tab("L", driver, 120, 36).contains("R1 rolls back seq 1 A"))
+    #expect(textAfterKeys("L", driver, 120, 36).contains("R1 rolls back seq 1 A"))
     driver.command("heal")
     driver.command("run until executed 1")
-    #expect(driver.text.told("1 A executed") && !driver.text.told("A rolled back"))
-    #expect(driver.told("R1 rolled-back 1") == ["yes: R1 rolled-back 1"])
+    #expect(
+      driver.text.containsWords("1 A executed") && !driver.text.containsWords("A rolled back"))
+    #expect(driver.plainOutput("R1 rolled-back 1") == ["yes: R1 rolled-back 1"])
   }
 
   @Test func `a replica that misses the PRE-PREPARE executes via DECIDED`() throws {
     let driver = try ScreenDriver("auth=macs", "cut PRE-PREPARE R0>R3", "run 3s")
-    #expect(driver.shows("via DECIDED") && tab("3z", driver).contains("via DECIDED"))
-    #expect(tab("D", driver).told("commit reply decided"))
-    #expect(tab("3Q", driver).told("R3 has executed seq 1 after f + 1 matching DECIDED"))
+    #expect(driver.shows("via DECIDED") && textAfterKeys("3z", driver).contains("via DECIDED"))
+    #expect(textAfterKeys("D", driver).containsWords("commit reply decided"))
+    #expect(
+      textAfterKeys("3Q", driver).containsWords(
+        "R3 has executed seq 1 after f + 1 matching DECIDED"))
   }
 
   @Test(arguments: ["ideal", "ed25519"])
@@ -77,13 +93,14 @@ import Testing
       "delay PREPARE *>R2 300ms", "run 300ms",
     ] { driver.command(line) }
     #expect(
-      driver.text.told("A unverified") && tab("2Q", driver).told("cannot verify the client's MAC"))
+      driver.text.containsWords("A unverified")
+        && textAfterKeys("2Q", driver).containsWords("cannot verify the client's MAC"))
     driver.command("run 600ms")
-    let text = message(3, driver)
+    let text = messageTabText(3, driver)
     for words in [
       "The MAC for R2 shows that the message is from R0", "R3 key 0 valid", "R2 key 0 invalid",
       "REQUEST alice/1 has no valid MAC for R2", "R2 later accepts the message",
-    ] { #expect(text.told(words), "\(words): \(text)") }
+    ] { #expect(text.containsWords(words), "\(words): \(text)") }
     #expect(text.contains(#/valid +[0-9a-f]{16}/#) == (scheme == "ed25519"))
     #expect(!text.contains("signature"), "\(text)")
   }
@@ -91,13 +108,15 @@ import Testing
   @Test func `a MAC is valid, invalid or under an old key, and NEW-KEY is signed`() throws {
     var driver = try ScreenDriver(
       "auth=macs", "misbehave R0 bad-mac to R3", "step 1", "fire R1 key-refresh")
-    let ids = try (newest(.prePrepare, driver, to: 1), newest(.newKey, driver, to: 0))
-    #expect(message(ids.1, driver).told("is signed with R1's key"))
+    let ids = try (
+      newestMessageID(.prePrepare, driver, to: 1), newestMessageID(.newKey, driver, to: 0)
+    )
+    #expect(messageTabText(ids.1, driver).containsWords("is signed with R1's key"))
     for hasArrived in [false, true] {
       if hasArrived { driver.command("run 200ms") }
-      let text = message(ids.0, driver)
+      let text = messageTabText(ids.0, driver)
       for words in ["old key 0", "key 0 valid", "key 0 invalid", "Rule key-current rejects"] {
-        #expect(text.told(words), "\(words): \(text)")
+        #expect(text.containsWords(words), "\(words): \(text)")
       }
     }
   }
@@ -106,12 +125,13 @@ import Testing
     let driver = try ScreenDriver(
       "auth=macs", "cut COMMIT *>*", "misbehave R3 bad-mac to R2", "cut VIEW-CHANGE R0>R1",
       "run until sent NEW-VIEW")
-    let (doubtful, valid) = try (
-      message(newest(.newView, driver, to: 2), driver),
-      message(newest(.newView, driver, to: 0), driver)
+    let (withBadMAC, valid) = try (
+      messageTabText(newestMessageID(.newView, driver, to: 2), driver),
+      messageTabText(newestMessageID(.newView, driver, to: 0), driver)
     )
-    #expect(doubtful.told("VIEW-CHANGE of R3 has no valid MAC for R2"), "\(doubtful)")
-    #expect(valid.told("has a valid MAC for R0") && !valid.contains("signature"), "\(valid)")
+    #expect(withBadMAC.containsWords("VIEW-CHANGE of R3 has no valid MAC for R2"), "\(withBadMAC)")
+    #expect(
+      valid.containsWords("has a valid MAC for R0") && !valid.contains("signature"), "\(valid)")
   }
 
   @Test func `tentative replies from different views are not counted together`() throws {
@@ -119,15 +139,17 @@ import Testing
       "tentative=on", "cut COMMIT *>*", "cut REPLY R2>alice", "cut REPLY R3>alice",
       "run until R1 changing 1", "heal REPLY R2>alice", "heal REPLY R3>alice", "cut REPLY R0>alice",
       "cut REPLY R1>alice", "run until R2 view 1", "run 400ms")
-    let text = tab("Q", driver, 120, 36)
-    #expect(text.told("REPLY alice/1 2/3") && text.contains("○ \"a\" tentative v1"), "\(text)")
+    let text = textAfterKeys("Q", driver, 120, 36)
+    #expect(
+      text.containsWords("REPLY alice/1 2/3") && text.contains("○ \"a\" tentative v1"), "\(text)")
   }
 
   @Test func `the diagram shows the shorter paths of tentative execution and fast reads`() throws {
     var driver = try ScreenDriver("tentative=on digest-replies=on reads=fast", "run 1s")
     driver.type("D")
-    try expectGolden(driver.picture(80, 24), "diagram-tentative-80x24")
-    #expect(driver.told("diagram").contains("REPLY from R0: tentative digest to alice arrived"))
+    try expectGolden(driver.render(80, 24), "diagram-tentative-80x24")
+    #expect(
+      driver.plainOutput("diagram").contains("REPLY from R0: tentative digest to alice arrived"))
     driver.command("request alice get x")
     driver.command("run 1s")
     #expect(
@@ -135,8 +157,8 @@ import Testing
     for line in ["cut READ alice>R1", "cut READ alice>R2", "request alice get x", "run 2s"] {
       driver.command(line)
     }
-    let text = tab("", driver, 120, 36)
-    #expect(text.told("read reply request pre-prepare prepare commit & reply"), "\(text)")
+    let text = textAfterKeys("", driver, 120, 36)
+    #expect(text.containsWords("read reply request pre-prepare prepare commit & reply"), "\(text)")
     #expect(text.contains("after a failed read") && text.contains("6 message delays"))
   }
 
@@ -146,42 +168,48 @@ import Testing
     ("tentative=on", "3 of 3 replies needed (2f + 1 in one view)"),
     ("digest-replies=on", "2 of 2 replies needed (f + 1), but only digests"),
   ])
-  func `the Quorums tab shows the reply quorum that the settings require`(_ settings: String, _ words: String) throws {
+  func `the Quorums tab shows the reply quorum that the settings require`(
+    _ settings: String, _ words: String
+  ) throws {
     let driver = try ScreenDriver(settings, "cut R1>alice", "run 900ms")
-    #expect(tab("Q", driver, 120, 36).told("alice/1 has " + words))
-    #expect(tab("Q", driver).contains("✓ digest") == settings.hasPrefix("digest"))
+    #expect(textAfterKeys("Q", driver, 120, 36).containsWords("alice/1 has " + words))
+    #expect(textAfterKeys("Q", driver).contains("✓ digest") == settings.hasPrefix("digest"))
   }
 
-  private static let all = "auth=macs tentative=on reads=fast digest-replies=on"
+  private static let allOptimisations = "auth=macs tentative=on reads=fast digest-replies=on"
 
   @Test(arguments: [
     ("misbehave R0 bad-mac to R3,alice", "✗ A bad MAC"), ("fire R3 key-refresh", "✗ A old key"),
   ])
   func `a rejected vote says what is wrong with its MAC`(_ fault: String, _ cell: String) throws {
-    let text = tab(
-      "3Q", try ScreenDriver(Self.all, "step 1", "cut NEW-KEY R3>R0", fault, "run 300ms"))
+    let text = textAfterKeys(
+      "3Q",
+      try ScreenDriver(Self.allOptimisations, "step 1", "cut NEW-KEY R3>R0", fault, "run 300ms"))
     #expect(text.contains(cell) && !text.contains("A authentic"), "\(text)")
   }
 
   @Test func `a replica that has rolled back waits for the next view`() throws {
     let driver = try ScreenDriver(
-      Self.all, "cut COMMIT *>* v0", "run until alice/1 accepted", "fire R0 view-change")
-    let text = tab("Q", driver)
+      Self.allOptimisations, "cut COMMIT *>* v0", "run until alice/1 accepted",
+      "fire R0 view-change")
+    let text = textAfterKeys("Q", driver)
     #expect(
-      text.told("R0 has rolled back seq 1 and left view 0. A must prepare again in view 1."),
+      text.containsWords(
+        "R0 has rolled back seq 1 and left view 0. A must prepare again in view 1."),
       "\(text)")
   }
 
   @Test(arguments: [4, 7])
   func `replies that carry only digests are not shown as a result`(_ n: Int) throws {
-    let driver = try ScreenDriver("n=\(n) " + Self.all, "crash R1", "run 450ms")
-    #expect(driver.shows("● digests only") && tab("N", driver).contains("alice dig"))
-    let text = tab("Q", driver)
+    let driver = try ScreenDriver("n=\(n) " + Self.allOptimisations, "crash R1", "run 450ms")
+    #expect(driver.shows("● digests only") && textAfterKeys("N", driver).contains("alice dig"))
+    let text = textAfterKeys("Q", driver)
     #expect(text.contains(#/alice/1 \d digests/#) && text.contains("✓ dig"), "\(text)")
   }
 
   @Test func `the ladder does not abbreviate REPLY for tentative digest replies`() throws {
-    let text = tab("L", try ScreenDriver(Self.all, "run until alice/1 accepted"))
+    let text = textAfterKeys(
+      "L", try ScreenDriver(Self.allOptimisations, "run until alice/1 accepted"))
     #expect(text.contains("REPLY tent. digest") && !text.contains("RE tent"), "\(text)")
   }
 
@@ -195,24 +223,30 @@ import Testing
 
   @Test func `every tab keeps its layout with a twin, a restart and a new member`() throws {
     var driver = try ScreenDriver(
-      "spare=1 K=4 L=8 " + Self.all, "twin R3", "run 400ms", "crash R2",
+      "spare=1 K=4 L=8 " + Self.allOptimisations, "twin R3", "run 400ms", "crash R2",
       "request admin members 0: +R4", "run 200ms", "restart R2", "request bob get x", "run 2s",
       "request alice put x b", "run 200ms")
     #expect(driver.shows("e1") || driver.shows("epoch 1"), "\(driver.text)")
-    for page in Tab.allCases {
-      driver.press(.character(page.letter))
-      #expect(driver.model.tab == page)
-      expectValidLayout(driver.model, Size(columns: 80, rows: 24), "\(page)")
+    for tab in Tab.allCases {
+      driver.press(.character(tab.letter))
+      #expect(driver.model.tab == tab)
+      expectValidLayout(driver.model, Size(columns: 80, rows: 24), "\(tab)")
     }
     // The caption omits bob's finished read, and bob's reply quorum is still that of epoch 0,
     // before the reconfiguration.
-    #expect(!tab("Q", driver).told("bob/1 has") && !tab("Q", driver).told("alice/2 has"))
     #expect(
-      driver.told("quorums 5").contains { $0.told("bob/1 has 3 of 3 replies needed (2f + 1)") })
+      !textAfterKeys("Q", driver).containsWords("bob/1 has")
+        && !textAfterKeys("Q", driver).containsWords("alice/2 has"))
+    #expect(
+      driver.plainOutput("quorums 5").contains {
+        $0.containsWords("bob/1 has 3 of 3 replies needed (2f + 1)")
+      })
   }
 
-  @Test func `the legend and ladder filter list only the message kinds that the settings allow`() throws {
-    func listed(_ settings: String) throws -> [Bool] {
+  @Test func `the legend and ladder filter list only the message kinds that the settings allow`()
+    throws
+  {
+    func optionalKindsListed(_ settings: String) throws -> [Bool] {
       let driver = try ScreenDriver(settings)
       let meanings = LegendDrawing(scene: driver.scene).legend.flatMap(\.lines).map(\.meaning)
       return Message.Kind.optional.map { kind in
@@ -221,9 +255,9 @@ import Testing
         return isListed
       }
     }
-    #expect(try listed("") == [false, false, false, false])
-    #expect(try listed("reads=fast") == [true, false, false, true])
-    #expect(try listed("auth=macs") == [false, true, true, true])
+    #expect(try optionalKindsListed("") == [false, false, false, false])
+    #expect(try optionalKindsListed("reads=fast") == [true, false, false, true])
+    #expect(try optionalKindsListed("auth=macs") == [false, true, true, true])
   }
 
   @Test(arguments: [4, 16])
@@ -235,13 +269,13 @@ import Testing
       driver.command(line)
       for size in [Size(columns: 80, rows: 24), Size(columns: 120, rows: 36)] {
         for keys in ["C", "Cz", "N", "D", "L", "Q", "M"] where n == 4 || line.hasSuffix("change") {
-          var shown = driver
-          shown.resize(size.columns, size.rows)
-          shown.type(keys)
-          expectValidLayout(shown.model, size, keys)
+          var tabDriver = driver
+          tabDriver.resize(size.columns, size.rows)
+          tabDriver.type(keys)
+          expectValidLayout(tabDriver.model, size, keys)
         }
       }
     }
-    #expect(driver.text.told("rolled back"))
+    #expect(driver.text.containsWords("rolled back"))
   }
 }

@@ -8,20 +8,21 @@ import Testing
   func `the keys of one tab change no other tab`(_ tab: Tab) throws {
     var driver = try GoldenState.request.driver()
     driver.model.show(tab, at: Size(columns: 120, rows: 36))
-    func others() -> [String] {
+    func otherTabStates() -> [String] {
       Tab.allCases.filter { $0 != tab }.map { String(describing: driver.model.tabs[$0]) }
     }
-    let before = others()
+    let before = otherTabStates()
     for binding in tab.definition.keys {
       driver.press(binding.keys[0], times: 2)
       if driver.model.overlay != nil { driver.press(.escape) }
-      #expect(driver.model.tab == tab && others() == before, "\(binding.label)")
+      #expect(driver.model.tab == tab && otherTabStates() == before, "\(binding.label)")
     }
   }
 
   @Test func `a tab keeps its state while another is shown`() throws {
     var driver = try GoldenState.request.driver()
     driver.press(.character("R"), .down, .down, .character("L"), .up, .character("R"))
-    #expect(driver.model.tabs[RulesTab.self].choice == 2 && driver.model.ladder.selected != nil)
+    #expect(
+      driver.model.tabs[RulesTab.self].selectedIndex == 2 && driver.model.ladder.selected != nil)
   }
 }

@@ -15,10 +15,10 @@ import Testing
   ///
   /// The seed chooses the fault and the timing.
   private static func commands(_ settings: Settings, _ seed: UInt64) -> [String] {
-    let invention: String = settings.usesMACs ? "invent-prepared" : "invent-proofs"
+    let forgeryFault: String = settings.usesMACs ? "invent-prepared" : "invent-proofs"
     let faults: [String] =
       settings.protocol == .pbft
-      ? ["equivocate R2", "misbehave R3 \(invention)", "misbehave R3 wrong-digest"]
+      ? ["equivocate R2", "misbehave R3 \(forgeryFault)", "misbehave R3 wrong-digest"]
       : ["lose R0>R1 50%", "delay R0>R2 300ms", "cut R1>R0"]
     let pause: String = "run \(150 + seed * 37 % 100)ms"
     return [
@@ -30,8 +30,9 @@ import Testing
   }
 
   /// Returns the raw digests, clipped rule names and empty descriptions found in a screen's text.
-  private static func complaints(about screen: String, in world: World) -> [String] {
-    let digests: [Digest] = Array(world.letters) + [world.digest(of: .bogus)].compactMap { $0 }
+  private static func wordingProblems(on screen: String, in world: World) -> [String] {
+    let digests: [Digest] =
+      Array(world.requestLabels) + [world.digest(of: .bogus)].compactMap { $0 }
     let words: Set<Substring> = Set(screen.split { !$0.isLetter && !$0.isNumber && $0 != "~" })
     var found: [String] = digests.map { $0.description.prefix(4) }.filter { words.contains($0) }
       .map { "raw digest \($0)" }
@@ -75,8 +76,8 @@ import Testing
           var model: Model = driver.model
           model.show(tab, at: size)
           let screen: String = draw(model, size).text
-          for complaint in Self.complaints(about: screen, in: model.world) {
-            fail("\(complaint) with \(settings) on\n\(screen)", seed)
+          for problem in Self.wordingProblems(on: screen, in: model.world) {
+            fail("\(problem) with \(settings) on\n\(screen)", seed)
           }
         }
       }
@@ -85,9 +86,9 @@ import Testing
 
   @Test func `the wording check detects each kind of problem`() throws {
     let world: World = try ScreenDriver("", "run 1s").model.world
-    let digits: Substring = world.letters[0].description.prefix(4)
+    let digits: Substring = world.requestLabels[0].description.prefix(4)
     #expect(
-      Self.complaints(about: "COMMIT \(digits) () within-watermar…", in: world) == [
+      Self.wordingProblems(on: "COMMIT \(digits) () within-watermar…", in: world) == [
         "raw digest \(digits)", "clipped rule name within-watermar", "empty description",
       ])
   }

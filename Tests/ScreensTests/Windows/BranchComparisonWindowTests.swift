@@ -5,38 +5,39 @@ import Simulation
 import Testing
 
 @Suite struct `The branch comparison window` {
-  @Test func `differences between branches are marked at every size, in Unicode and ASCII`() throws {
-    var driver = try ScreenDriver.tree()
+  @Test func `differences between branches are marked at every size, in Unicode and ASCII`() throws
+  {
+    var driver = try ScreenDriver.withBranches()
     driver.press(.character("v"))
     for (columns, rows) in [(60, 18), (80, 24), (120, 36)] {
-      try expectGolden(driver.picture(columns, rows), "compare-\(columns)x\(rows)")
-      let text = driver.picture(columns, rows).text
+      try expectGolden(driver.render(columns, rows), "compare-\(columns)x\(rows)")
+      let text = driver.render(columns, rows).text
       #expect(text.contains("silence-R1 and main, which split after step 6"))
       #expect(text.contains("≠") && text.contains("silence-R1"))
     }
-    let wide = driver.picture(120, 50).text
+    let wide = driver.render(120, 50).text
     let rows = wide.split(separator: "\n").map(String.init)
     let head = try #require(rows.first { $0.contains("┃ ") && $0.contains(" R1 ") })
     #expect(head.contains("≠ R1") && head.contains("≠◆ faulty"), "\(head)")
     driver.press(.character("i"))
-    let ascii = driver.picture(80, 24)
+    let ascii = driver.render(80, 24)
     #expect(ascii.isASCII)
     try expectGolden(ascii, "compare-80x24-ascii")
   }
 
   @Test
   func `compared branches are equal at their fork, and the arrows step both together`() throws {
-    var driver = try ScreenDriver.tree()
+    var driver = try ScreenDriver.withBranches()
     let history = driver.model.history
-    let parting = history.branches[history.branch].fork
+    let forkStep = history.branches[history.branch].fork
     driver.press(.character("v"), .home)
-    #expect(!driver.shows("≠") && driver.shows("step \(parting) (+0)"))
+    #expect(!driver.shows("≠") && driver.shows("step \(forkStep) (+0)"))
     driver.press(.left)
     #expect(driver.shows("the two branches split at this step"))
     driver.press(.right)
-    #expect(driver.shows("≠") && driver.shows("step \(parting + 1) (+1)"))
-    let both = driver.text.split(separator: "\n").first { $0.contains("(+1)") } ?? ""
-    #expect(both.split(separator: "step \(parting + 1) (+1)").count == 3, "\(both)")
+    #expect(driver.shows("≠") && driver.shows("step \(forkStep + 1) (+1)"))
+    let headingRow = driver.text.split(separator: "\n").first { $0.contains("(+1)") } ?? ""
+    #expect(headingRow.split(separator: "step \(forkStep + 1) (+1)").count == 3, "\(headingRow)")
     driver.press(.end, .right)
     #expect(driver.shows("neither branch has a later step"))
     driver.press(.left)
@@ -46,40 +47,41 @@ import Testing
   @Test func `the Up and Down keys cycle through the other branches, and Enter switches to one`()
     throws
   {
-    var driver = try ScreenDriver.tree()
+    var driver = try ScreenDriver.withBranches()
     driver.press(.character("v"))
-    var seen: Set<Int> = []
+    var comparedBranches: Set<Int> = []
     for _ in 0..<6 {
-      guard let view = driver.model.shown(BranchComparisonWindow.self) else {
+      guard let window = driver.model.shown(BranchComparisonWindow.self) else {
         Issue.record("the window has gone")
         return
       }
-      seen.insert(view.other)
+      comparedBranches.insert(window.otherBranch)
       driver.press(.down)
     }
     #expect(
-      seen
+      comparedBranches
         == Set(driver.model.history.branches.indices.filter { $0 != driver.model.history.branch }))
     driver.press(.home, .right, .right)
-    guard let view = driver.model.shown(BranchComparisonWindow.self) else { return }
-    let parting = driver.model.history.lastCommonStep(driver.model.history.branch, view.other)
+    guard let window = driver.model.shown(BranchComparisonWindow.self) else { return }
+    let forkStep = driver.model.history.lastCommonStep(
+      driver.model.history.branch, window.otherBranch)
     driver.press(.enter)
-    #expect(driver.model.overlay == nil && driver.model.history.branch == view.other)
-    #expect(driver.model.history.step == parting + 2)
+    #expect(driver.model.overlay == nil && driver.model.history.branch == window.otherBranch)
+    #expect(driver.model.history.step == forkStep + 2)
   }
 
   @Test func `on the Timeline tab, the v key toggles a comparison with the selected branch`()
     throws
   {
-    var driver = try ScreenDriver.tree()
+    var driver = try ScreenDriver.withBranches()
     driver.press(.up, .character("v"))
-    guard let view = driver.model.shown(BranchComparisonWindow.self) else {
+    guard let window = driver.model.shown(BranchComparisonWindow.self) else {
       Issue.record("there is no window")
       return
     }
     #expect(
-      view.other == driver.model.tabs[TimelineTab.self].choice
-        && view.other != driver.model.history.branch)
+      window.otherBranch == driver.model.tabs[TimelineTab.self].selectedBranch
+        && window.otherBranch != driver.model.history.branch)
     driver.press(.character("v"))
     #expect(driver.model.overlay == nil)
   }
@@ -93,20 +95,22 @@ import Testing
   }
 
   @Test func `the comparison scrolls to every replica and client at the smallest size`() throws {
-    var driver = try ScreenDriver.tree()
+    var driver = try ScreenDriver.withBranches()
     driver.resize(60, 18)
     driver.press(.character("v"))
-    var seen = ""
+    var scrolledText = ""
     for _ in 0..<10 {
-      seen += driver.picture(60, 18).text
+      scrolledText += driver.render(60, 18).text
       driver.press(.pageDown)
     }
     // After scrolling past the end, a single Page Up scrolls back.
-    let last = driver.picture(60, 18)
+    let last = driver.render(60, 18)
     driver.press(.pageDown, times: 9)
-    #expect(driver.picture(60, 18) == last)
+    #expect(driver.render(60, 18) == last)
     driver.press(.pageUp)
-    #expect(driver.picture(60, 18) != last)
-    for name in ["R0", "R1", "R2", "R3", "alice", "bob"] { #expect(seen.contains(" \(name) ")) }
+    #expect(driver.render(60, 18) != last)
+    for name in ["R0", "R1", "R2", "R3", "alice", "bob"] {
+      #expect(scrolledText.contains(" \(name) "))
+    }
   }
 }

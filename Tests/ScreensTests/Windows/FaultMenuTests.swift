@@ -5,7 +5,9 @@ import Simulation
 import Testing
 
 @Suite struct `The fault menu` {
-  @Test func `the b key opens the fault menu, and Enter applies the selected fault and closes it`() throws {
+  @Test func `the b key opens the fault menu, and Enter applies the selected fault and closes it`()
+    throws
+  {
     var driver = try ScreenDriver()
     driver.press(.character("2"), .character("b"))
     #expect(driver.shows("Faults for R2") && driver.shows(": crash R2"))
@@ -46,32 +48,32 @@ import Testing
   @Test func `an active fault is marked in the menu, and the honest command ends it`() throws {
     var driver = try ScreenDriver()
     driver.press(.character("u"), .character("b"))
-    #expect(driver.picture(120, 50).text.contains("● silence"))
-    #expect(!driver.picture(120, 50).text.contains("✗ honest"))
-    driver.choose("honest R0")
+    #expect(driver.render(120, 50).text.contains("● silence"))
+    #expect(!driver.render(120, 50).text.contains("✗ honest"))
+    driver.selectFault("honest R0")
     driver.press(.enter, .character("b"))
-    #expect(driver.picture(120, 50).text.contains("✗ honest"))
+    #expect(driver.render(120, 50).text.contains("✗ honest"))
   }
 
   @Test
-  func `every fault menu item can be selected and shows its command, at every size`() throws
-  {
+  func `every fault menu item can be selected and shows its command, at every size`() throws {
     for (columns, rows) in PictureTests.sizes {
       var driver = try ScreenDriver()
       driver.press(.step, times: 9)
       driver.press(.character("b"))
-      var seen: Set<String> = []
+      var commandsSeen: Set<String> = []
       for _ in 0..<200 {
-        let text = driver.picture(columns, rows).text
+        let text = driver.render(columns, rows).text
         let command = text.split(separator: "\n").first { $0.contains("┃ : ") }
         let line = try #require(command, "at \(columns)x\(rows):\n\(text)")
         #expect(text.contains("┃►"))
-        if !seen.insert(String(line)).inserted { break }
+        if !commandsSeen.insert(String(line)).inserted { break }
         driver.press(.down)
       }
       driver.press(.end)
       #expect(
-        driver.model.shown(FaultWindow.self)?.choice == seen.count - 1, "at \(columns)x\(rows)")
+        driver.model.shown(FaultWindow.self)?.choice == commandsSeen.count - 1,
+        "at \(columns)x\(rows)")
       driver.press(.home)
       #expect(driver.model.shown(FaultWindow.self)?.choice == 0)
       driver.press(.up)
@@ -80,20 +82,20 @@ import Testing
   }
 
   @Test(arguments: GoldenState.allCases)
-  func `every fault menu item either acts or explains why it cannot`(_ moment: GoldenState) throws {
+  func `every fault menu item either acts or explains why it cannot`(_ state: GoldenState) throws {
     for replica in 0..<4 {
-      var driver = try moment.driver()
+      var driver = try state.driver()
       driver.press(.character(Character(String(replica))), .character("b"))
       var last = ""
       while driver.model.windowState != last {
         last = driver.model.windowState
-        var other = driver
-        other.press(.enter)
-        if other.model.window is RecipientsWindow { other.press(.enter) }
-        let note = other.model.notice?.text ?? ""
+        var trial = driver
+        trial.press(.enter)
+        if trial.model.window is RecipientsWindow { trial.press(.enter) }
+        let notice = trial.model.notice?.text ?? ""
         #expect(
-          other.model.overlay == nil || !note.isEmpty, "R\(replica), \(String(describing: last))")
-        if replica == 1 { #expect(other.showsNotice) }
+          trial.model.overlay == nil || !notice.isEmpty, "R\(replica), \(String(describing: last))")
+        if replica == 1 { #expect(trial.showsNotice) }
         driver.press(.down)
       }
     }
@@ -115,8 +117,8 @@ import Testing
 
 extension ScreenDriver {
   /// Selects the fault menu item that has the given command.
-  mutating func choose(_ command: String) {
+  mutating func selectFault(_ command: String) {
     press(.home)
-    for _ in 0..<80 where !picture(120, 50).text.contains(": \(command) ") { press(.down) }
+    for _ in 0..<80 where !render(120, 50).text.contains(": \(command) ") { press(.down) }
   }
 }

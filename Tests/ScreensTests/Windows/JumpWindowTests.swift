@@ -7,7 +7,7 @@ import Testing
 @Suite struct `Jump keys, the jump window and playback in both directions` {
   @Test(arguments: [("]", "["), ("}", "{"), (")", "(")] as [(Character, Character)])
   func `each backward jump key visits the same steps as its forward key, in reverse`(
-    _ forward: Character, _ twin: Character
+    _ forward: Character, _ backward: Character
   ) throws {
     var driver = try GoldenState.changed.driver()
     driver.press(.home)
@@ -19,37 +19,44 @@ import Testing
       steps.append(driver.model.history.step)
     }
     try #require(!steps.isEmpty && steps.allSatisfy { $0 > 0 })
-    var back: [Int] = []
+    var backwardSteps: [Int] = []
     driver.press(.end)
-    while driver.model.history.step > 0, back.count < 1_000 {
-      driver.press(.character(twin))
-      if driver.model.notice?.isRefusal == true { break }
-      back.append(driver.model.history.step)
+    while driver.model.history.step > 0, backwardSteps.count < 1_000 {
+      driver.press(.character(backward))
+      if driver.model.notice?.isError == true { break }
+      backwardSteps.append(driver.model.history.step)
     }
     #expect(driver.shows("no matching event occurred before step"))
-    #expect(back.filter { $0 <= end }.reversed() == steps.filter { $0 < driver.model.history.end })
+    #expect(
+      backwardSteps.filter { $0 <= end }.reversed()
+        == steps.filter { $0 < driver.model.history.end })
   }
 
-  @Test func `the jump window counts each target's occurrences before and after the current step`() throws {
+  @Test func `the jump window counts each target's occurrences before and after the current step`()
+    throws
+  {
     var driver = try GoldenState.changed.driver()
     driver.press(.character("3"), .home, .character("p"))
-    let text = driver.picture(120, 50).text
-    for landmark in NavigationTarget.general { #expect(text.contains(" \(landmark.word) ")) }
+    let text = driver.render(120, 50).text
+    for target in NavigationTarget.withoutArguments {
+      #expect(text.contains(" \(target.keyword) "))
+    }
     #expect(text.contains("at R3") && text.contains("before  after"))
     #expect(text.firstMatch(of: #/view +· +1 /#) != nil, "\(text)")
     #expect(text.firstMatch(of: #/fault +· +1 /#) != nil)
     driver.press(.escape, .end, .character("p"))
-    let after = driver.picture(120, 50).text
+    let after = driver.render(120, 50).text
     #expect(after.firstMatch(of: #/view +1 +· /#) != nil, "\(after)")
   }
 
-  @Test func `the arrow keys select a target and jump to it, leaving the jump window open`() throws {
+  @Test func `the arrow keys select a target and jump to it, leaving the jump window open`() throws
+  {
     var driver = try GoldenState.changed.driver()
     driver.press(.home, .character("p"), .down, .down)
     driver.press(.right)
-    let view = driver.model.history.step
-    #expect(driver.model.shown(JumpWindow.self)?.choice == 2 && view > 0)
-    #expect(driver.model.history.marks(of: view).contains(.view))
+    let viewChangeStep = driver.model.history.step
+    #expect(driver.model.shown(JumpWindow.self)?.choice == 2 && viewChangeStep > 0)
+    #expect(driver.model.history.marks(of: viewChangeStep).contains(.view))
     driver.press(.end, .home, .up, .down)
     #expect(driver.model.shown(JumpWindow.self)?.choice == 1)
     driver.press(.character("p"))
@@ -62,17 +69,17 @@ import Testing
     for step in [0, 1, end / 2, end] {
       var history = driver.model.history
       history.seek(step)
-      let landmarks = NavigationTarget.general + [.at(ReplicaID(2))]
-      let counts = history.count(landmarks)
-      for (landmark, count) in zip(landmarks, counts) {
+      let targets = NavigationTarget.withoutArguments + [.at(ReplicaID(2))]
+      let counts = history.count(targets)
+      for (target, count) in zip(targets, counts) {
         var behind = 0, ahead = 0
         var walker = history
-        while (try? walker.perform(TimeCommand.previous(landmark))) != nil { behind += 1 }
+        while (try? walker.perform(TimeCommand.previous(target))) != nil { behind += 1 }
         walker = history
-        while (try? walker.perform(TimeCommand.next(landmark))) != nil, walker.step <= end {
+        while (try? walker.perform(TimeCommand.next(target))) != nil, walker.step <= end {
           ahead += 1
         }
-        #expect(count == (behind, ahead), "\(landmark.word) at \(step)")
+        #expect(count == (behind, ahead), "\(target.keyword) at \(step)")
       }
     }
   }
@@ -82,30 +89,30 @@ import Testing
     let condition = Condition.changing(View(1), .replica(ReplicaID(1)))
     try driver.perform(.breakAt(condition))
     let end = driver.model.history.end
-    let truth = try #require(driver.model.history.latestMoment(becoming: [condition], before: end))
+    let breakpointMoment = try #require(
+      driver.model.history.latestMoment(becoming: [condition], before: end))
     driver.press(.end, .character(","))
     #expect(driver.model.isRunning)
     for _ in 0..<end where driver.model.isRunning { driver.tickToNextEvent() }
-    #expect(driver.model.history.step == truth.step)
+    #expect(driver.model.history.step == breakpointMoment.step)
     #expect(driver.shows("stopped at a breakpoint: R1 changing 1"))
     driver.press(.home, .character("."))
     for _ in 0..<end where driver.model.isRunning { driver.tickToNextEvent() }
-    #expect(driver.model.history.step == truth.step)
+    #expect(driver.model.history.step == breakpointMoment.step)
     #expect(driver.shows("stopped at a breakpoint: R1 changing 1"))
     driver.press(.home, .character("p"))
     for _ in 0..<20 { driver.press(.down) }
     #expect(driver.shows("R1 changing 1"))
     driver.press(.right)
-    #expect(driver.model.history.step == truth.step)
+    #expect(driver.model.history.step == breakpointMoment.step)
     driver.press(.escape, .end, .character("p"))
     for _ in 0..<20 { driver.press(.down) }
     driver.press(.left)
-    #expect(driver.model.history.step == truth.step)
+    #expect(driver.model.history.step == breakpointMoment.step)
   }
 
   @Test
-  func `backward playback can be paused or reversed, and stops at the first step`() throws
-  {
+  func `backward playback can be paused or reversed, and stops at the first step`() throws {
     var driver = try GoldenState.request.driver()
     let step = driver.model.history.step
     driver.press(.character(","))
@@ -131,9 +138,9 @@ import Testing
     }
     for _ in 0..<6 { driver.press(.character("n")) }
     for _ in 0..<3 { driver.press(.character("+")) }
-    func run(_ key: Character, stops most: Int) -> [Int] {
+    func run(_ key: Character, stops maxStops: Int) -> [Int] {
       var stops: [Int] = []
-      for _ in 0..<most {
+      for _ in 0..<maxStops {
         driver.press(.character(key))
         for _ in 0..<200 where driver.model.isRunning { driver.tickToNextEvent() }
         guard driver.shows("✗ paused: ") else { break }
@@ -162,5 +169,5 @@ extension ScreenDriver {
     if !size.isEmpty { _ = model.update(.resize(size)) }
   }
 
-  mutating func note(_ text: String) throws { try perform(.note(text)) }
+  mutating func addNote(_ text: String) throws { try perform(.note(text)) }
 }

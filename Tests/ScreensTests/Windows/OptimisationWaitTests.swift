@@ -82,7 +82,9 @@ extension ScreenDriver {
       "R0's VIEW-CHANGE-ACK is lost"
     ),
   ])
-  func `each kind of wait is explained with its cause and a remedy`(_ name: String, _ fact: String, _ cause: String) throws {
+  func `each kind of wait is explained with its cause and a remedy`(
+    _ name: String, _ fact: String, _ cause: String
+  ) throws {
     let world = try ScreenDriver(waitScenario: name).model.world
     let text = world.formatter.answer(.progress, in: world).joined(separator: "\n")
     #expect(text.contains(fact) && text.contains(cause), "\(text)")
@@ -91,41 +93,45 @@ extension ScreenDriver {
 
   /// Returns the screen text with the Why window open, after running the commands with every
   /// optimisation enabled.
-  private func window(_ commands: String..., replicas: Int = 4) throws -> String {
+  private func whyWindowText(_ commands: String..., replicas: Int = 4) throws -> String {
     var driver = try ScreenDriver(
       "n=\(replicas) auth=macs tentative=on reads=fast digest-replies=on")
     for line in commands { driver.command(line) }
     driver.press(.character("y"))
-    return driver.picture(80, 24).text
+    return driver.render(80, 24).text
   }
 
   @Test(arguments: [
     ("invent-prepared", false), ("invent-pre-prepared", false), ("private-view-change", false),
     ("invent-view-changes", false), ("bad-mac to R1", false), ("bad-mac to R0", true),
   ])
-  func `the Why window blames only a fault that can affect the awaited message`(_ fault: String, _ isBlamed: Bool) throws {
-    let text = try window(
+  func `the Why window blames only a fault that can affect the awaited message`(
+    _ fault: String, _ isBlamed: Bool
+  ) throws {
+    let text = try whyWindowText(
       "cut COMMIT *>* v0", "run until alice/1 accepted", "misbehave R3 \(fault)",
       "request bob get x", "run 200ms")
-    #expect(text.told("Why R0 has not committed seq 1"), "\(text)")
-    #expect(text.told("honest R3") == isBlamed, "\(text)")
-    #expect(text.told("R3's COMMIT is lost") != isBlamed, "\(text)")
+    #expect(text.containsWords("Why R0 has not committed seq 1"), "\(text)")
+    #expect(text.containsWords("honest R3") == isBlamed, "\(text)")
+    #expect(text.containsWords("R3's COMMIT is lost") != isBlamed, "\(text)")
   }
 
   @Test func `the Why window explains the waiting client if the replica is up to date`() throws {
-    let write = try window("crash R1", "run 500ms")
-    #expect(write.told("R0 is up to date. Why alice/1 is waiting"), "\(write)")
-    #expect(write.told("but not the full result from R1"), "\(write)")
-    let read = try window("run 500ms", "request bob get x")
-    #expect(read.told("R0 is up to date. Why bob/1 is waiting"), "\(read)")
-    #expect(try window("run 500ms").told("no client has sent another request"))
+    let write = try whyWindowText("crash R1", "run 500ms")
+    #expect(write.containsWords("R0 is up to date. Why alice/1 is waiting"), "\(write)")
+    #expect(write.containsWords("but not the full result from R1"), "\(write)")
+    let read = try whyWindowText("run 500ms", "request bob get x")
+    #expect(read.containsWords("R0 is up to date. Why bob/1 is waiting"), "\(read)")
+    #expect(try whyWindowText("run 500ms").containsWords("no client has sent another request"))
   }
 
   @Test(arguments: [
     ("backups", "only the primary vouches for it; 2 PREPAREs from other backups are needed"),
     ("R1,R2,R3,R4,R5", "only the primary and 1 backup vouch for it; 1 more PREPARE from another"),
   ])
-  func `the explanation of an unverified request counts the PREPAREs still needed`(_ victims: String, _ words: String) throws {
+  func `the explanation of an unverified request counts the PREPAREs still needed`(
+    _ victims: String, _ words: String
+  ) throws {
     let world = try ScreenDriver(
       "n=7 auth=macs", "run 500ms", "misbehave bob bad-mac to \(victims)", "request bob put x b",
       "run 300ms"
@@ -134,19 +140,23 @@ extension ScreenDriver {
     #expect(world.formatter.sentence(reason).contains(words), "\(world.formatter.sentence(reason))")
   }
 
-  @Test func `a forwarded message is explained as unusable, as a MAC counts only from its author`() throws {
+  @Test func `a forwarded message is explained as unusable, as a MAC counts only from its author`()
+    throws
+  {
     let world = try ScreenDriver(waitScenario: "old-key").model.world
     let copy = try #require(world.inFlight.first { $0.to == .replica(ReplicaID(2)) })
     let analyser = WaitAnalyser(world)
-    #expect(analyser.unusable(copy.message, from: copy.from, to: copy.to) == nil)
+    #expect(analyser.whyMACRejected(copy.message, from: copy.from, to: copy.to) == nil)
     let reason = try #require(
-      analyser.unusable(copy.message, from: .replica(ReplicaID(1)), to: copy.to))
+      analyser.whyMACRejected(copy.message, from: .replica(ReplicaID(1)), to: copy.to))
     #expect(
       world.formatter.sentence(reason).contains(
         "R1 forwards it, and a MAC counts only from its author"))
   }
 
-  @Test func `the commentary covers tentative execution, fast reads, rollback and key refresh`() throws {
+  @Test func `the commentary covers tentative execution, fast reads, rollback and key refresh`()
+    throws
+  {
     let configuration = try Configuration(
       parsing: "auth=macs tentative=on reads=fast latency=60ms scheme=ideal", base: Configuration())
     var world = World(configuration)

@@ -106,18 +106,19 @@ import Testing
 
   @Test func `plain mode announces the next recorded command and can undo it`() throws {
     var model = try ScreenDriver("").model
-    var said: [String] = []
+    var output: [String] = []
     for line in ["crash R0", "faults", "back", "retract"] {
-      _ = model.handleLine(line) { said.append($0) }
-      model.finishSearch(clock: { .seconds(0) }) { said.append($0) }
+      _ = model.handleLine(line) { output.append($0) }
+      model.finishSearch(clock: { .seconds(0) }) { output.append($0) }
     }
-    #expect(said.contains("`retract 2` takes back `crash R0`"), "\(said)")
+    #expect(output.contains("`retract 2` takes back `crash R0`"), "\(output)")
     #expect(
-      said.contains("next: crash R0, as you did before; type `retract` to go on without it"),
-      "\(said)")
+      output.contains("next: crash R0, as you did before; type `retract` to go on without it"),
+      "\(output)")
     #expect(
-      said.last?.hasPrefix("took back `crash R0`") == true && !model.world.isCrashed(ReplicaID(0)),
-      "\(said)")
+      output.last?.hasPrefix("took back `crash R0`") == true
+        && !model.world.isCrashed(ReplicaID(0)),
+      "\(output)")
   }
 
   @Test func `a lesson's own commands are not announced as the user's`() throws {

@@ -15,7 +15,8 @@ import Testing
   }
 
   @Test
-  func `the arrows select a phase and a sequence number; reached phases are explained too`() throws {
+  func `the arrows select a phase and a sequence number; reached phases are explained too`() throws
+  {
     var driver = try GoldenState.request.driver()
     driver.press(.character("1"), .character("y"), .left)
     #expect(driver.shows("Why R1 has prepared seq 1"))
@@ -46,7 +47,7 @@ import Testing
   @Test func `the Why window shows the last event's rules and what they protect`() throws {
     var driver = try GoldenState.request.driver()
     driver.press(.character("y"))
-    let text = driver.picture(120, 36).text
+    let text = driver.render(120, 36).text
     #expect(text.contains("rule prepare-counts (section 4.2): A PREPARE counts"))
     #expect(text.contains("This rule protects safety."))
   }
@@ -86,8 +87,10 @@ import Testing
   }
 
   @Test(arguments: GoldenState.allCases)
-  func `the Why window has an explanation for every cell in every state`(_ moment: GoldenState) throws {
-    var driver = try moment.driver()
+  func `the Why window has an explanation for every cell in every state`(_ state: GoldenState)
+    throws
+  {
+    var driver = try state.driver()
     for replica in 0..<4 {
       driver.press(.character(Character(String(replica))), .character("y"))
       driver.press(.up, times: 12)
@@ -95,11 +98,11 @@ import Testing
         driver.press(.stepBack, times: 4)
         for _ in 0..<4 {
           for (columns, rows) in PictureTests.sizes {
-            let text = driver.picture(columns, rows).text
+            let text = driver.render(columns, rows).text
             let lines = text.split(separator: "\n").map(String.init)
             let question = lines.firstIndex { $0.contains(#/┃ Why R\d has /#) }
-            let place = try #require(question, "at \(columns)x\(rows)\n\(text)")
-            let answer = lines[place + 1]
+            let questionRow = try #require(question, "at \(columns)x\(rows)\n\(text)")
+            let answer = lines[questionRow + 1]
             #expect(answer.contains(#/┃ \S.*┃/#), "at \(columns)x\(rows)\n\(text)")
           }
           driver.press(.right)
@@ -116,16 +119,16 @@ import Testing
     var driver = try GoldenState.request.driver()
     driver.command("twin R2 R1 alice | R0 R3")
     driver.press(.character("2"))
-    #expect(driver.picture(120, 36).text.contains("R2 ◆ TWO COPIES"))
+    #expect(driver.render(120, 36).text.contains("R2 ◆ TWO COPIES"))
     driver.press(.character("k"))
-    let text = driver.picture(120, 50).text
+    let text = driver.render(120, 50).text
     #expect(text.contains("second copy") && text.contains("executed up to seq 0, view 0"))
   }
 
   @Test func `the state window shows the contents of a replica's disk`() throws {
     var driver = try GoldenState.request.driver()
     driver.press(.character("1"), .character("k"))
-    let text = driver.picture(120, 50).text
+    let text = driver.render(120, 50).text
     #expect(text.contains("┃ Disk ") && text.contains("accepted A in view 0"))
   }
 }

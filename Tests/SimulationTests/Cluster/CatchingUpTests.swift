@@ -4,19 +4,21 @@ import Testing
 
 @Suite struct `Partitions, crashes and catching up (§4.3, §4.4)` {
   @Test(arguments: [true, false])
-  func `a two-against-two partition stalls safely and recovers when healed`(held: Bool) throws {
+  func `a two-against-two partition stalls safely and recovers when healed`(holdsMessages: Bool)
+    throws
+  {
     var testCluster = TestCluster()
     try testCluster.request(alice, "a")
     try testCluster.run(until: .accepted(alice))
     try testCluster.run(300)
-    for (one, other) in [(r0, r2), (r0, r3), (r1, r2), (r1, r3)] {
-      let links = LinkPattern(from: .replica(one), to: .replica(other), bothWays: true)
-      try testCluster.perform(held ? .holdLink(links) : .cut(links))
+    for (first, second) in [(r0, r2), (r0, r3), (r1, r2), (r1, r3)] {
+      let links = LinkPattern(from: .replica(first), to: .replica(second), bothWays: true)
+      try testCluster.perform(holdsMessages ? .holdLink(links) : .cut(links))
     }
     try testCluster.request(bob, "b")
     try testCluster.run(20_000)
     #expect(testCluster.world.replicas.allSatisfy { $0.lastExecuted == n1 })
-    #expect(testCluster.entered(1).isEmpty)
+    #expect(testCluster.replicas(thatEnteredView: 1).isEmpty)
     // Each side holds 2 of 3 VIEW-CHANGEs: all wait in view 1, and no timer runs.
     for replica in testCluster.world.replicas {
       #expect(replica.view == View(1) && !replica.isActive)
@@ -29,7 +31,9 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `a client in a partition reaches only its own side and is served after healing`() throws {
+  @Test func `a client in a partition reaches only its own side and is served after healing`()
+    throws
+  {
     var testCluster = TestCluster()
     try testCluster.perform(
       .partition([
@@ -108,7 +112,7 @@ import Testing
 
     // R3 fetches one checkpoint when its links heal and may fetch a later one too, so ignore
     // duplicates.
-    #expect(Set(testCluster.held(.stateTransfer)) == [r3])
+    #expect(Set(testCluster.replicas(thatTriggered: .stateTransfer)) == [r3])
     #expect(testCluster.replica(r3).state == testCluster.replica(r0).state)
     try testCluster.request(alice, "i")
     try testCluster.run(until: .executed(9))
@@ -137,7 +141,8 @@ import Testing
     #expect(testCluster.replica(r3).state == testCluster.replica(r0).state)
   }
 
-  @Test func `a lagging replica adopts a stable checkpoint whose proof needs a silent replica's vote`()
+  @Test
+  func `a lagging replica adopts a stable checkpoint whose proof needs a silent replica's vote`()
     throws
   {
     var testCluster = TestCluster()
@@ -172,7 +177,7 @@ import Testing
     try testCluster.run(until: .executed(1, by: r1))
 
     #expect(testCluster.sent(.fetch, by: r1) > 0)
-    #expect(testCluster.selections(of: 1) == [["1:alice/1 v0 R2 R3"]])
+    #expect(testCluster.reproposals(inView: 1) == [["1:alice/1 v0 R2 R3"]])
     #expect(testCluster.executed(by: r1) == ["1:alice/1"])
     #expect(testCluster.world.violations.isEmpty)
   }
@@ -185,6 +190,6 @@ import Testing
     try testCluster.run(300)
     for backup in [r1, r2, r3] { #expect(testCluster.sent(.prepare, by: backup) == 0) }
     try testCluster.run(until: .accepted(alice))
-    #expect(testCluster.selections(of: 1) == [[]])
+    #expect(testCluster.reproposals(inView: 1) == [[]])
   }
 }

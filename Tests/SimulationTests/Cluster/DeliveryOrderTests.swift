@@ -8,12 +8,12 @@ import Testing
 /// must reach the same phases.
 private struct DeliveryOrderExplorer {
   let faulty: Set<ReplicaID>
-  private(set) var letters: [(message: Message, to: ReplicaID)] = []
-  private var known: [String: Int] = [:]
-  private var seen: [UInt64: [String]] = [:]
-  private(set) var endings: Set<[String]> = []
-  private(set) var complaints: Set<String> = []
-  var states: Int { seen.count }
+  private(set) var deliveries: [(message: Message, to: ReplicaID)] = []
+  private var deliveryIndices: [String: Int] = [:]
+  private var summariesByDeliveredSet: [UInt64: [String]] = [:]
+  private(set) var finalSummaries: Set<[String]> = []
+  private(set) var problems: Set<String> = []
+  var stateCount: Int { summariesByDeliveredSet.count }
 
   init(faulty: Set<ReplicaID> = []) { self.faulty = faulty }
 
@@ -28,28 +28,28 @@ private struct DeliveryOrderExplorer {
   /// Marks a message as in flight.
   ///
   /// The same message to the same replica has the same index in every delivery order.
-  mutating func post(_ message: Message, to replica: ReplicaID, in state: inout State) {
-    guard !faulty.contains(replica), message.isOfAgreement else { return }
+  mutating func send(_ message: Message, to replica: ReplicaID, in state: inout State) {
+    guard !faulty.contains(replica), message.isThreePhaseMessage else { return }
     let name =
       "\(message.kind.rawValue) \(message.author) \(replica) \(String(describing: message.digest))"
-    if known[name] == nil {
-      known[name] = letters.count
-      letters.append((message, replica))
+    if deliveryIndices[name] == nil {
+      deliveryIndices[name] = deliveries.count
+      deliveries.append((message, replica))
     }
-    guard let index = known[name] else { return }
+    guard let index = deliveryIndices[name] else { return }
     let bit = UInt64(1) << UInt64(index)
     if state.delivered & bit == 0 { state.pending |= bit }
   }
 
-  mutating func carryOut(_ effects: [Effect], of replica: ReplicaID, in state: inout State) {
+  mutating func apply(_ effects: [Effect], of replica: ReplicaID, in state: inout State) {
     guard !faulty.contains(replica) else { return }
     for effect in effects {
       switch effect {
       case .broadcast(let message):
         for other in state.replicas.map(\.id) where other != replica {
-          post(message, to: other, in: &state)
+          send(message, to: other, in: &state)
         }
-      case .send(let message, .replica(let other)): post(message, to: other, in: &state)
+      case .send(let message, .replica(let other)): send(message, to: other, in: &state)
       default: break
       }
     }
@@ -60,20 +60,20 @@ private struct DeliveryOrderExplorer {
     var stack = [start]
     while let state = stack.popLast() {
       let summary = summary(of: state)
-      if let before = seen[state.delivered] {
-        if before != summary { complaints.insert("\(before) or \(summary)") }
+      if let previousSummary = summariesByDeliveredSet[state.delivered] {
+        if previousSummary != summary { problems.insert("\(previousSummary) or \(summary)") }
         continue
       }
-      seen[state.delivered] = summary
+      summariesByDeliveredSet[state.delivered] = summary
       check(state)
-      if state.pending == 0 { endings.insert(summary) }
-      for index in letters.indices where state.pending & (1 << UInt64(index)) != 0 {
+      if state.pending == 0 { finalSummaries.insert(summary) }
+      for index in deliveries.indices where state.pending & (1 << UInt64(index)) != 0 {
         var next = state
         next.pending &= ~(1 << UInt64(index))
         next.delivered |= 1 << UInt64(index)
-        let (message, to) = letters[index]
+        let (message, to) = deliveries[index]
         let effects = next.replicas[to.index].step(.receive(message, link: message.author))
-        carryOut(effects, of: to, in: &next)
+        apply(effects, of: to, in: &next)
         stack.append(next)
       }
     }
@@ -96,16 +96,17 @@ private struct DeliveryOrderExplorer {
         .compactMap { $0.log[SequenceNumber(1)]?.prePrepare?.digest }
     }
     let prepared = digests(.prepared)
-    if Set(prepared).count > 1 { complaints.insert("prepared-unique") }
-    for digest in digests(.committed) where prepared.count(where: { $0 == digest }) < cluster.weak {
-      complaints.insert("committed-means-prepared")
+    if Set(prepared).count > 1 { problems.insert("prepared-unique") }
+    for digest in digests(.committed)
+    where prepared.count(where: { $0 == digest }) < cluster.weakQuorum {
+      problems.insert("committed-means-prepared")
     }
-    if Set(correct.compactMap { $0.state.store["x"] }).count > 1 { complaints.insert("agreement") }
+    if Set(correct.compactMap { $0.state.store["x"] }).count > 1 { problems.insert("agreement") }
   }
 }
 
 extension Message {
-  fileprivate var isOfAgreement: Bool {
+  fileprivate var isThreePhaseMessage: Bool {
     switch self {
     case .prePrepare, .prepare, .commit: true
     default: false
@@ -126,7 +127,7 @@ extension Message {
       by: key(.client(client)))
   }
 
-  private var start: DeliveryOrderExplorer.State {
+  private var initialState: DeliveryOrderExplorer.State {
     DeliveryOrderExplorer.State(
       replicas: settings.cluster.replicas.map {
         Replica($0, settings: settings, signer: key(.replica($0)))
@@ -135,26 +136,26 @@ extension Message {
 
   @Test func `three of four replicas execute a request in every delivery order`() {
     // R3 is silent, so every remaining vote is needed.
-    var orders = DeliveryOrderExplorer(faulty: [r3])
-    var state = start
+    var explorer = DeliveryOrderExplorer(faulty: [r3])
+    var state = initialState
     let effects = state.replicas[0].step(
       .receive(.request(request(alice, "a")), link: .client(alice)))
-    orders.carryOut(effects, of: r0, in: &state)
-    orders.explore(state)
+    explorer.apply(effects, of: r0, in: &state)
+    explorer.explore(state)
 
-    #expect(orders.complaints.isEmpty)
+    #expect(explorer.problems.isEmpty)
     #expect(
-      orders.endings == [["R0 committed x1 a", "R1 committed x1 a", "R2 committed x1 a"]])
-    #expect(orders.letters.count == 12)
-    #expect(orders.states > 150)
+      explorer.finalSummaries == [["R0 committed x1 a", "R1 committed x1 a", "R2 committed x1 a"]])
+    #expect(explorer.deliveries.count == 12)
+    #expect(explorer.stateCount > 150)
   }
 
   @Test func `a backup executes the request in every order of its incoming messages`() {
-    var orders = DeliveryOrderExplorer(faulty: [r0, r1, r2])
-    var state = start
+    var explorer = DeliveryOrderExplorer(faulty: [r0, r1, r2])
+    var state = initialState
     let batch = Batch([request(alice, "a")])
     let (view, n) = (View(0), SequenceNumber(1))
-    orders.post(
+    explorer.send(
       .prePrepare(
         PrePrepare(
           view: view, sequence: n, digest: batch.digest, replica: r0, by: key(.replica(r0))),
@@ -162,25 +163,25 @@ extension Message {
     for other in [r1, r2] {
       let prepare = Prepare(
         view: view, sequence: n, digest: batch.digest, replica: other, by: key(.replica(other)))
-      orders.post(.prepare(prepare), to: r3, in: &state)
+      explorer.send(.prepare(prepare), to: r3, in: &state)
     }
     for other in [r0, r1, r2] {
       let commit = Commit(
         view: view, sequence: n, digest: batch.digest, replica: other, by: key(.replica(other)))
-      orders.post(.commit(commit), to: r3, in: &state)
+      explorer.send(.commit(commit), to: r3, in: &state)
     }
-    orders.explore(state)
+    explorer.explore(state)
 
     // The other replicas are not simulated, only their messages, so committed-means-prepared cannot
     // be checked.
-    #expect(orders.complaints.subtracting(["committed-means-prepared"]).isEmpty)
-    #expect(orders.endings == [["R3 committed x1 a"]])
-    #expect(orders.states == 64)
+    #expect(explorer.problems.subtracting(["committed-means-prepared"]).isEmpty)
+    #expect(explorer.finalSummaries == [["R3 committed x1 a"]])
+    #expect(explorer.stateCount == 64)
   }
 
   @Test func `an equivocating primary cannot break agreement in any delivery order`() {
-    var orders = DeliveryOrderExplorer(faulty: [r0])
-    var state = start
+    var explorer = DeliveryOrderExplorer(faulty: [r0])
+    var state = initialState
     for (batch, backups) in [
       (Batch([request(alice, "a")]), [r1, r2]), (Batch([request(bob, "b")]), [r3]),
     ] {
@@ -191,15 +192,17 @@ extension Message {
         view: View(0), sequence: SequenceNumber(1), digest: batch.digest, replica: r0,
         by: key(.replica(r0)))
       for backup in backups {
-        orders.post(.prePrepare(prePrepare, batch), to: backup, in: &state)
-        orders.post(.commit(commit), to: backup, in: &state)
+        explorer.send(.prePrepare(prePrepare, batch), to: backup, in: &state)
+        explorer.send(.commit(commit), to: backup, in: &state)
       }
     }
-    orders.explore(state)
+    explorer.explore(state)
 
-    #expect(orders.complaints.isEmpty)
+    #expect(explorer.problems.isEmpty)
     #expect(
-      orders.endings == [["R1 committed x1 a", "R2 committed x1 a", "R3 pre-prepared x0 -"]])
-    #expect(orders.states > 1_000)
+      explorer.finalSummaries == [
+        ["R1 committed x1 a", "R2 committed x1 a", "R3 pre-prepared x0 -"]
+      ])
+    #expect(explorer.stateCount > 1_000)
   }
 }

@@ -8,7 +8,7 @@ import Testing
   /// Returns a cluster whose Byzantine primary R0 sends only the messages that the test forges.
   ///
   /// Alice has sent request A, and bob request B.
-  private func underLiar(without rules: RuleSet) throws -> TestCluster {
+  private func clusterWithByzantinePrimary(without rules: RuleSet) throws -> TestCluster {
     var testCluster = TestCluster(clientTimeout: .seconds(100), clients: 2, rulesOff: rules)
     try testCluster.perform(.silence(r0))
     // Only R0 receives the two requests, so the backups start no timers for them.
@@ -26,7 +26,7 @@ import Testing
 
   /// Completes view 1 with a VIEW-CHANGE from R0 that hides its prepared requests, then sends bob's
   /// request to the new primary R1.
-  private func viewOne(_ testCluster: inout TestCluster) throws {
+  private func enterViewOne(_ testCluster: inout TestCluster) throws {
     try testCluster.forge(r0, r1, .viewChange(View(1), prepared: []))
     try testCluster.run(70)
     try testCluster.perform(.honest(r0))
@@ -36,7 +36,7 @@ import Testing
 
   /// Returns a cluster in view 1 in which R2 has restarted after executing five requests, four of
   /// them covered by a stable checkpoint.
-  private func restarted(without rules: RuleSet) throws -> TestCluster {
+  private func clusterAfterRestart(without rules: RuleSet) throws -> TestCluster {
     var testCluster = TestCluster(rulesOff: rules)
     for text in ["a", "b", "c"] { try testCluster.request(alice, text) }
     try testCluster.run(until: .executed(3))
@@ -51,21 +51,22 @@ import Testing
   }
 
   @Test(arguments: [Rule.durableNewView, .durableCheckpoint, .durableExecuted])
-  func `losing a NEW-VIEW, checkpoint or execution in one restart is reported but safe`(rule: Rule) throws
+  func `losing a NEW-VIEW, checkpoint or execution in one restart is reported but safe`(rule: Rule)
+    throws
   {
-    var wrong = try restarted(without: [rule])
-    #expect(wrong.forgotten(by: r2) == [rule])
-    #expect(wrong.replica(r2).isActive == (rule != .durableNewView))
-    #expect(wrong.replica(r2).lastExecuted.number == (rule == .durableExecuted ? 4 : 5))
-    try wrong.request(alice, "f")
-    try wrong.run(until: .executed(6, by: r2))
-    #expect(wrong.replica(r2).state == wrong.replica(r0).state)
-    #expect(wrong.world.violations.isEmpty)
+    var withoutRule = try clusterAfterRestart(without: [rule])
+    #expect(withoutRule.storageRulesBroken(by: r2) == [rule])
+    #expect(withoutRule.replica(r2).isActive == (rule != .durableNewView))
+    #expect(withoutRule.replica(r2).lastExecuted.number == (rule == .durableExecuted ? 4 : 5))
+    try withoutRule.request(alice, "f")
+    try withoutRule.run(until: .executed(6, by: r2))
+    #expect(withoutRule.replica(r2).state == withoutRule.replica(r0).state)
+    #expect(withoutRule.world.violations.isEmpty)
 
-    let right = try restarted(without: [])
-    #expect(right.forgotten(by: r2) == [])
-    #expect(right.replica(r2).isActive && right.replica(r2).lastExecuted.number == 5)
-    #expect(right.world.violations.isEmpty)
+    let withRule = try clusterAfterRestart(without: [])
+    #expect(withRule.storageRulesBroken(by: r2) == [])
+    #expect(withRule.replica(r2).isActive && withRule.replica(r2).lastExecuted.number == 5)
+    #expect(withRule.world.violations.isEmpty)
   }
 
   // MARK: Forgetting an accepted PRE-PREPARE
@@ -74,15 +75,18 @@ import Testing
   ///
   /// R0 proposes A to R1 and R2, and R1 executes A. After R2 restarts, R0 proposes B to R2 and R3
   /// and sends R3 a COMMIT for B.
-  private func voteForgotten(without rules: RuleSet, amnesia: Bool = false) throws -> TestCluster {
-    var testCluster = try underLiar(without: rules)
-    for backup in [r1, r2] { try testCluster.forge(r0, backup, .prePrepare(v0, n1, name(alice))) }
+  private func runForgottenVote(without rules: RuleSet, amnesia: Bool = false) throws -> TestCluster
+  {
+    var testCluster = try clusterWithByzantinePrimary(without: rules)
+    for backup in [r1, r2] {
+      try testCluster.forge(r0, backup, .prePrepare(v0, n1, digestName(alice)))
+    }
     // The votes of R1 and R2 for request A do not reach R3, and R2 gets too few COMMITs to execute
     // A.
     try testCluster.perform(.cut(LinkPattern(from: .replica(r1), to: .replica(r3))))
     try testCluster.perform(.cut(LinkPattern(from: .replica(r2), to: .replica(r3))))
     try testCluster.run(130)
-    try testCluster.forge(r0, r1, .commit(v0, n1, name(alice)))
+    try testCluster.forge(r0, r1, .commit(v0, n1, digestName(alice)))
     try drop(&testCluster) { $0.from == .replica(r1) && $0.to == .replica(r2) }
     try testCluster.run(130)
     #expect(testCluster.executed(by: r1) == ["1:alice/1"])
@@ -93,40 +97,42 @@ import Testing
     try testCluster.perform(.heal(LinkPattern(from: .replica(r2), to: .replica(r3))))
     try testCluster.perform(.crash(r2))
     try testCluster.perform(amnesia ? .restartEmpty(r2) : .restart(r2))
-    for backup in [r2, r3] { try testCluster.forge(r0, backup, .prePrepare(v0, n1, name(bob))) }
+    for backup in [r2, r3] {
+      try testCluster.forge(r0, backup, .prePrepare(v0, n1, digestName(bob)))
+    }
     try testCluster.run(200)
-    try testCluster.forge(r0, r3, .commit(v0, n1, name(bob)))
+    try testCluster.forge(r0, r3, .commit(v0, n1, digestName(bob)))
     try testCluster.run(200)
     return testCluster
   }
 
   @Test func `a replica that does not persist its vote votes twice and breaks agreement`() throws {
-    let wrong = try voteForgotten(without: [.durablePrePrepared, .durablePrepared])
-    #expect(wrong.executed(by: r1) == ["1:alice/1"])
-    #expect(wrong.executed(by: r3) == ["1:bob/1"])
-    let violated = wrong.world.violations.map(\.invariant)
+    let withoutRule = try runForgottenVote(without: [.durablePrePrepared, .durablePrepared])
+    #expect(withoutRule.executed(by: r1) == ["1:alice/1"])
+    #expect(withoutRule.executed(by: r3) == ["1:bob/1"])
+    let violated = withoutRule.world.violations.map(\.invariant)
     #expect(violated.contains(.agreement))
     #expect(violated.contains(.restartConsistent))
-    #expect(wrong.forgotten(by: r2) == [.durablePrePrepared, .durablePrepared])
+    #expect(withoutRule.storageRulesBroken(by: r2) == [.durablePrePrepared, .durablePrepared])
 
-    let right = try voteForgotten(without: [])
-    #expect(right.executed(by: r1) == ["1:alice/1"])
-    #expect(right.executed(by: r3) == [])
-    #expect(right.dismissals(.onePrePrepare, by: r2) == 1)
-    #expect(right.forgotten(by: r2) == [])
-    #expect(right.world.violations.isEmpty)
+    let withRule = try runForgottenVote(without: [])
+    #expect(withRule.executed(by: r1) == ["1:alice/1"])
+    #expect(withRule.executed(by: r3) == [])
+    #expect(withRule.discardCount(.onePrePrepare, by: r2) == 1)
+    #expect(withRule.storageRulesBroken(by: r2) == [])
+    #expect(withRule.world.violations.isEmpty)
   }
 
   @Test func `a lost disk counts as a fault, so one Byzantine replica can then break agreement`()
     throws
   {
-    let testCluster = try voteForgotten(without: [], amnesia: true)
+    let testCluster = try runForgottenVote(without: [], amnesia: true)
     #expect(testCluster.world.faultCount == 2 && testCluster.world.isFaulty(r2))
     #expect(testCluster.executed(by: r1) == ["1:alice/1"])
     #expect(testCluster.executed(by: r3) == ["1:bob/1"])
     #expect(testCluster.world.violations.map(\.invariant).contains(.agreement))
     #expect(!testCluster.world.violations.map(\.invariant).contains(.restartConsistent))
-    #expect(testCluster.forgotten(by: r2) == [.durablePrePrepared, .durablePrepared])
+    #expect(testCluster.storageRulesBroken(by: r2) == [.durablePrePrepared, .durablePrepared])
   }
 
   @Test func `a single replica that loses its disk recovers the state from the others`()
@@ -151,9 +157,11 @@ import Testing
   ///
   /// R0 proposes A to R2 and R3. R1 and R2 ask for view 1 with nothing prepared. R2 then restarts
   /// and receives R3's PREPARE from view 0.
-  private func viewForgotten(without rules: RuleSet) throws -> TestCluster {
-    var testCluster = try underLiar(without: rules)
-    for backup in [r2, r3] { try testCluster.forge(r0, backup, .prePrepare(v0, n1, name(alice))) }
+  private func runForgottenView(without rules: RuleSet) throws -> TestCluster {
+    var testCluster = try clusterWithByzantinePrimary(without: rules)
+    for backup in [r2, r3] {
+      try testCluster.forge(r0, backup, .prePrepare(v0, n1, digestName(alice)))
+    }
     try testCluster.perform(.holdLink(LinkPattern(from: .replica(r3), to: .replica(r2))))
     try testCluster.perform(.holdLink(LinkPattern(from: .replica(r3), to: .replica(r1))))
     try testCluster.perform(.cut(LinkPattern(from: .replica(r1), to: .replica(r3))))
@@ -170,32 +178,32 @@ import Testing
     // Now R3's PREPARE reaches R2.
     try testCluster.perform(.heal(LinkPattern(from: .replica(r3), to: .replica(r2))))
     try testCluster.run(130)
-    try testCluster.forge(r0, r3, .commit(v0, n1, name(alice)))
+    try testCluster.forge(r0, r3, .commit(v0, n1, digestName(alice)))
     try testCluster.run(70)
     // View 1 starts from the earlier VIEW-CHANGEs of R1 and R2, and an empty one from R0.
     try testCluster.isolate(r3)
-    try viewOne(&testCluster)
+    try enterViewOne(&testCluster)
     return testCluster
   }
 
   @Test func `a replica that does not persist its view votes in the old one and breaks agreement`()
     throws
   {
-    let wrong = try viewForgotten(without: [.durableView])
-    #expect(wrong.forgotten(by: r2) == [.durableView])
-    #expect(wrong.phase(r2) == "prepared alice/1")
-    #expect(wrong.executed(by: r3) == ["1:alice/1"])
-    #expect(wrong.selections(of: 1) == [[]])
-    #expect(wrong.executed(by: r1).first == "1:bob/1")
-    let violated = wrong.world.violations.map(\.invariant)
+    let withoutRule = try runForgottenView(without: [.durableView])
+    #expect(withoutRule.storageRulesBroken(by: r2) == [.durableView])
+    #expect(withoutRule.phase(r2) == "prepared alice/1")
+    #expect(withoutRule.executed(by: r3) == ["1:alice/1"])
+    #expect(withoutRule.reproposals(inView: 1) == [[]])
+    #expect(withoutRule.executed(by: r1).first == "1:bob/1")
+    let violated = withoutRule.world.violations.map(\.invariant)
     #expect(violated.contains(.agreement) && violated.contains(.restartConsistent))
 
-    let right = try viewForgotten(without: [])
-    #expect(right.forgotten(by: r2) == [])
-    #expect(right.phase(r2) == "pre-prepared alice/1")
-    #expect(right.executed(by: r3) == [])
-    #expect(right.executed(by: r1).first == "1:bob/1")
-    #expect(right.world.violations.isEmpty)
+    let withRule = try runForgottenView(without: [])
+    #expect(withRule.storageRulesBroken(by: r2) == [])
+    #expect(withRule.phase(r2) == "pre-prepared alice/1")
+    #expect(withRule.executed(by: r3) == [])
+    #expect(withRule.executed(by: r1).first == "1:bob/1")
+    #expect(withRule.world.violations.isEmpty)
   }
 
   // MARK: Forgetting a prepared certificate
@@ -203,13 +211,15 @@ import Testing
   /// Runs a schedule in which R2 restarts after preparing request A.
   ///
   /// R3 executes A with COMMITs from R0 and R2, and view 1 then starts without R3.
-  private func certificateForgotten(without rules: RuleSet) throws -> TestCluster {
-    var testCluster = try underLiar(without: rules)
-    for backup in [r2, r3] { try testCluster.forge(r0, backup, .prePrepare(v0, n1, name(alice))) }
+  private func runForgottenCertificate(without rules: RuleSet) throws -> TestCluster {
+    var testCluster = try clusterWithByzantinePrimary(without: rules)
+    for backup in [r2, r3] {
+      try testCluster.forge(r0, backup, .prePrepare(v0, n1, digestName(alice)))
+    }
     try testCluster.perform(.cut(LinkPattern(from: .replica(r2), to: .replica(r1), bothWays: true)))
     try testCluster.perform(.cut(LinkPattern(from: .replica(r3), to: .replica(r1), bothWays: true)))
     try testCluster.run(130)
-    try testCluster.forge(r0, r3, .commit(v0, n1, name(alice)))
+    try testCluster.forge(r0, r3, .commit(v0, n1, digestName(alice)))
     try drop(&testCluster) { $0.from == .replica(r3) && $0.to == .replica(r2) }
     try testCluster.run(70)
     #expect(testCluster.executed(by: r3) == ["1:alice/1"])
@@ -221,38 +231,38 @@ import Testing
     try testCluster.fire(r1)
     try testCluster.fire(r2)
     try testCluster.run(70)
-    try viewOne(&testCluster)
+    try enterViewOne(&testCluster)
     return testCluster
   }
 
   @Test func `a prepared certificate lost in a restart breaks agreement in the next view`()
     throws
   {
-    let wrong = try certificateForgotten(without: [.durablePrepared])
-    #expect(wrong.forgotten(by: r2) == [.durablePrepared])
-    #expect(wrong.selections(of: 1) == [[]])
-    #expect(wrong.executed(by: r1).first == "1:bob/1")
-    let violated = wrong.world.violations.map(\.invariant)
+    let withoutRule = try runForgottenCertificate(without: [.durablePrepared])
+    #expect(withoutRule.storageRulesBroken(by: r2) == [.durablePrepared])
+    #expect(withoutRule.reproposals(inView: 1) == [[]])
+    #expect(withoutRule.executed(by: r1).first == "1:bob/1")
+    let violated = withoutRule.world.violations.map(\.invariant)
     #expect(violated.contains(.agreement) && violated.contains(.restartConsistent))
 
-    let right = try certificateForgotten(without: [])
-    #expect(right.forgotten(by: r2) == [])
-    #expect(right.selections(of: 1) == [["1:alice/1 v0 R2"]])
-    #expect(right.executed(by: r1).first == "1:alice/1")
-    #expect(right.world.violations.isEmpty)
+    let withRule = try runForgottenCertificate(without: [])
+    #expect(withRule.storageRulesBroken(by: r2) == [])
+    #expect(withRule.reproposals(inView: 1) == [["1:alice/1 v0 R2"]])
+    #expect(withRule.executed(by: r1).first == "1:alice/1")
+    #expect(withRule.world.violations.isEmpty)
   }
 }
 
 extension TestCluster {
   /// Returns the stable-storage rules that `replica` reported as broken when it restarted, without
   /// duplicates.
-  func forgotten(by replica: ReplicaID) -> [Rule] {
+  func storageRulesBroken(by replica: ReplicaID) -> [Rule] {
     traceEvents.reduce(into: []) { rules, traceEvent in
-      if case .observed(.replica(replica), .held(let finding)) = traceEvent.kind,
-        finding.rule.section == "stable storage", finding.verdict == .refused,
-        !rules.contains(finding.rule)
+      if case .observed(.replica(replica), .held(let result)) = traceEvent.kind,
+        result.rule.section == "stable storage", result.verdict == .refused,
+        !rules.contains(result.rule)
       {
-        rules.append(finding.rule)
+        rules.append(result.rule)
       }
     }
   }

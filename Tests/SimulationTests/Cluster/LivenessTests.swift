@@ -16,9 +16,9 @@ import Testing
     try testCluster.forge(r0, r3, .request(request(alice, 1)))
     try testCluster.run(5_000)
 
-    #expect(testCluster.dismissals(.requestFresh, by: r3) == 1)
+    #expect(testCluster.discardCount(.requestFresh, by: r3) == 1)
     #expect(testCluster.replica(r3).waiting.isEmpty)
-    #expect(testCluster.held(.timeout).isEmpty)
+    #expect(testCluster.replicas(thatTriggered: .timeout).isEmpty)
   }
 
   @Test func `a state transfer that covers a pending request stops the view-change timer`() throws {
@@ -41,7 +41,8 @@ import Testing
     #expect(testCluster.replica(r3).isActive && testCluster.replica(r3).view == v0)
   }
 
-  @Test func `a view change completes when one replica has skipped ahead to a higher view`() throws {
+  @Test func `a view change completes when one replica has skipped ahead to a higher view`() throws
+  {
     var testCluster = TestCluster()
     try testCluster.request(alice, "a")
     try testCluster.perform(.crash(r0))
@@ -86,10 +87,11 @@ import Testing
       #expect(testCluster.replica(replica).view == View(1) && testCluster.replica(replica).isActive)
       #expect(testCluster.replica(replica).viewChangeTimer == nil)
     }
-    #expect(testCluster.held(.timeout).count == 2)
+    #expect(testCluster.replicas(thatTriggered: .timeout).count == 2)
   }
 
-  @Test func `the timeout doubles with consecutive view changes and resets after an execution`() throws
+  @Test func `the timeout doubles with consecutive view changes and resets after an execution`()
+    throws
   {
     var testCluster = TestCluster()
     let base = testCluster.world.settings.viewChangeTimeout

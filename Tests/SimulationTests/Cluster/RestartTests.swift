@@ -18,26 +18,27 @@ import Testing
     try testCluster.run(200)
     for replica in [r0, r1, r2, r3] { try testCluster.perform(.restart(replica)) }
 
-    for (one, other) in zip(before, testCluster.world.replicas) {
-      #expect(one.state == other.state && one.lastExecuted == other.lastExecuted)
-      #expect(one.low == other.low && one.stable == other.stable)
-      #expect(one.view == other.view && one.isActive == other.isActive)
-      #expect(one.ownCheckpoints == other.ownCheckpoints)
-      for slot in one.log.slots {
-        let again = try #require(other.log[slot.sequence])
-        #expect(again.prePrepare == slot.prePrepare)
+    for (original, restored) in zip(before, testCluster.world.replicas) {
+      #expect(original.state == restored.state && original.lastExecuted == restored.lastExecuted)
+      #expect(original.low == restored.low && original.stable == restored.stable)
+      #expect(original.view == restored.view && original.isActive == restored.isActive)
+      #expect(original.ownCheckpoints == restored.ownCheckpoints)
+      for slot in original.log.slots {
+        let restoredSlot = try #require(restored.log[slot.sequence])
+        #expect(restoredSlot.prePrepare == slot.prePrepare)
         let phases = (
-          slot.phase(in: testCluster.world.settings), again.phase(in: testCluster.world.settings)
+          slot.phase(in: testCluster.world.settings),
+          restoredSlot.phase(in: testCluster.world.settings)
         )
         // A restart preserves the phase up to prepared. COMMITs short of a quorum may be lost and
         // requested again.
-        #expect(phases.1 >= min(phases.0, .prepared) && again.batch == slot.batch)
+        #expect(phases.1 >= min(phases.0, .prepared) && restoredSlot.batch == slot.batch)
         #expect(
-          again.prepares.contains { $0.replica == one.id }
-            == slot.prepares.contains { $0.replica == one.id })
+          restoredSlot.prepares.contains { $0.replica == original.id }
+            == slot.prepares.contains { $0.replica == original.id })
         #expect(
-          again.commits.contains { $0.replica == one.id }
-            == slot.commits.contains { $0.replica == one.id })
+          restoredSlot.commits.contains { $0.replica == original.id }
+            == slot.commits.contains { $0.replica == original.id })
       }
     }
     try testCluster.run(until: .and(.accepted(bob), .executed(4)))
@@ -45,7 +46,9 @@ import Testing
     #expect(testCluster.world.replicas.allSatisfy { $0.state.store["x"] == "abcd" })
   }
 
-  @Test func `a backup restarted during a view change keeps its view and resends VIEW-CHANGE`() throws {
+  @Test func `a backup restarted during a view change keeps its view and resends VIEW-CHANGE`()
+    throws
+  {
     var testCluster = TestCluster()
     try testCluster.isolate(r3)
     try testCluster.fire(r3)
@@ -69,7 +72,7 @@ import Testing
     try testCluster.run(until: .executed(3))
 
     var disks = [r0, r1, r2, r3].map { _ in StableStorage() }
-    var checked = 0
+    var checkedCount = 0
     for traceEvent in testCluster.traceEvents {
       if case .write(let replica, let record) = traceEvent.kind {
         disks[replica.index].write(record)
@@ -78,34 +81,35 @@ import Testing
         message.author == .replica(sender)
       else { continue }
       let disk = disks[sender.index]
-      checked += 1
+      checkedCount += 1
       switch message {
-      case .prePrepare(let own, let batch):
-        #expect(disk[own.sequence]?.accepted == own)
-        #expect(batch.map { disk[own.sequence]?.batches.contains($0) == true } ?? true)
-      case .prepare(let own):
-        #expect(disk[own.sequence]?.accepted?.digest == own.digest)
-        #expect(disk[own.sequence]?.accepted?.view == own.view)
-      case .commit(let own):
-        #expect(disk[own.sequence]?.prepared?.digest == own.digest)
-        #expect(disk[own.sequence]?.prepared?.view == own.view)
-      case .viewChange(let own): #expect(disk.viewChange == own && !disk.isActive)
-      case .newView(let own): #expect(disk.newView == own && disk.isActive)
-      case .checkpoint(let own): #expect(disk.checkpoints.contains { $0.message == own })
-      case .reply(let own):
-        let known = disk.checkpoints.contains {
-          ($0.snapshot.replies[own.client]?.timestamp ?? Timestamp(0)) >= own.timestamp
+      case .prePrepare(let prePrepare, let batch):
+        #expect(disk[prePrepare.sequence]?.accepted == prePrepare)
+        #expect(batch.map { disk[prePrepare.sequence]?.batches.contains($0) == true } ?? true)
+      case .prepare(let prepare):
+        #expect(disk[prepare.sequence]?.accepted?.digest == prepare.digest)
+        #expect(disk[prepare.sequence]?.accepted?.view == prepare.view)
+      case .commit(let commit):
+        #expect(disk[commit.sequence]?.prepared?.digest == commit.digest)
+        #expect(disk[commit.sequence]?.prepared?.view == commit.view)
+      case .viewChange(let viewChange): #expect(disk.viewChange == viewChange && !disk.isActive)
+      case .newView(let newView): #expect(disk.newView == newView && disk.isActive)
+      case .checkpoint(let checkpoint):
+        #expect(disk.checkpoints.contains { $0.message == checkpoint })
+      case .reply(let reply):
+        let isInCheckpoint = disk.checkpoints.contains {
+          ($0.snapshot.replies[reply.client]?.timestamp ?? Timestamp(0)) >= reply.timestamp
         }
-        let executed = disk.entries.contains {
+        let isInLog = disk.entries.contains {
           $0.committed?.batch.requests.contains {
-            $0.client == own.client && $0.timestamp == own.timestamp
+            $0.client == reply.client && $0.timestamp == reply.timestamp
           } ?? false
         }
-        #expect(known || executed)
-      default: checked -= 1
+        #expect(isInCheckpoint || isInLog)
+      default: checkedCount -= 1
       }
     }
-    #expect(checked > 100)
+    #expect(checkedCount > 100)
     for replica in [r0, r1, r2, r3] {
       #expect(disks[replica.index] == testCluster.world.disk(of: replica))
       // A stable checkpoint discards older entries from the disk as well as from the log.
@@ -124,10 +128,12 @@ import Testing
     #expect(world.replicas[1].lastExecuted == n1)
   }
 
-  @Test func `a batch that arrives after the replica's VIEW-CHANGE does not count as prepared`() throws {
+  @Test func `a batch that arrives after the replica's VIEW-CHANGE does not count as prepared`()
+    throws
+  {
     // R2 votes for a digest in view 1 without having its requests, and receives them only after
     // leaving for view 2.
-    let page = """
+    let scenario = """
       world n=4 K=2 L=2 W=2 T=5s client-timeout=3s seed=520097 clients=3 latency=20ms..100ms
       crash R0
       restart R0
@@ -145,7 +151,7 @@ import Testing
       fire R2 view-change
       expect not violated
       """
-    var player = ScenarioPlayer(try Scenario(parsing: page))
+    var player = ScenarioPlayer(try Scenario(parsing: scenario))
     try player.play()
     #expect(player.passed)
     #expect(player.outcomes.count == 2)
@@ -156,17 +162,19 @@ import Testing
   @Test(arguments: 0..<4)
   func `a replica never contradicts its earlier messages after a random restart`(part: Int) {
     var restarts = 0
-    var compared = 0
+    var repeatedVoteCount = 0
     for seed in Seeds.part(part, of: 4, outOf: 200) {
-      var storm = RandomRestartRun(seed: seed)
-      storm.rage(rounds: 160)
-      restarts += storm.restarts
-      compared += storm.compared
-      if let complaint = storm.complaint { fail(complaint, seed) }
-      if !storm.world.violations.isEmpty { fail("violated \(storm.world.violations)", seed) }
+      var randomRun = RandomRestartRun(seed: seed)
+      randomRun.run(rounds: 160)
+      restarts += randomRun.restarts
+      repeatedVoteCount += randomRun.repeatedVoteCount
+      if let problem = randomRun.problem { fail(problem, seed) }
+      if !randomRun.world.violations.isEmpty {
+        fail("violated \(randomRun.world.violations)", seed)
+      }
     }
-    guard Seeds.chosen == nil else { return }
-    #expect(restarts > 200 && compared > 2_000)
+    guard Seeds.fromEnvironment == nil else { return }
+    #expect(restarts > 200 && repeatedVoteCount > 2_000)
   }
 }
 
@@ -174,7 +182,7 @@ import Testing
 /// replica contradicts its earlier votes.
 private struct RandomRestartRun {
   /// Identifies a replica's PRE-PREPARE, PREPARE or COMMIT by kind, view and sequence number.
-  private struct StatementKey: Hashable {
+  private struct VoteKey: Hashable {
     let kind: Message.Kind
     let replica: ReplicaID
     let view: View
@@ -184,31 +192,31 @@ private struct RandomRestartRun {
   private(set) var world: World
   private(set) var restarts = 0
   /// The number of times that a restarted replica repeated an earlier vote.
-  private(set) var compared = 0
-  private(set) var complaint: String?
+  private(set) var repeatedVoteCount = 0
+  private(set) var problem: String?
   private var randomSource: RandomSource
-  private var said: [StatementKey: Digest] = [:]
-  private var views: [ReplicaID: View] = [:]
+  private var votedDigests: [VoteKey: Digest] = [:]
+  private var highestViews: [ReplicaID: View] = [:]
   private var restarted: Set<ReplicaID> = []
 
   init(seed: UInt64) {
     randomSource = RandomSource(seed &+ 77)
-    let interval = randomSource.one(of: [1, 2, 3])
+    let interval = randomSource.element(of: [1, 2, 3])
     world = World(
       Configuration(
         settings: Settings(
           checkpointInterval: interval, logSize: 2 * interval, assignAhead: 2,
-          batchSize: randomSource.one(of: [1, 2])),
+          batchSize: randomSource.element(of: [1, 2])),
         seed: seed, clientCount: 3, leastLatency: .milliseconds(1), scheme: .ideal))
   }
 
-  mutating func rage(rounds: Int) {
-    for _ in 0..<rounds where complaint == nil {
+  mutating func run(rounds: Int) {
+    for _ in 0..<rounds where problem == nil {
       attempt(.run(.milliseconds(randomSource.number(0...60))))
-      let replica = randomSource.one(of: world.cluster.replicas)
+      let replica = randomSource.element(of: world.cluster.replicas)
       switch randomSource.below(20) {
       case 0..<6:
-        let client = randomSource.one(of: world.clients).id
+        let client = randomSource.element(of: world.clients).id
         if world.clients[client.index].queue.isEmpty {
           attempt(.request(client, .append(key: "x", value: "\(client.index)")))
         }
@@ -219,7 +227,7 @@ private struct RandomRestartRun {
       case 11..<12: attempt(.heal(nil))
       case 12..<13: attempt(.run(.milliseconds(randomSource.number(100...2_500))))
       case 13..<18: attempt(.crash(replica))
-      default: for one in world.cluster.replicas { attempt(.restart(one)) }
+      default: for member in world.cluster.replicas { attempt(.restart(member)) }
       }
     }
   }
@@ -235,33 +243,35 @@ private struct RandomRestartRun {
         || old.low != new.low || old.ownCheckpoints != new.ownCheckpoints
         || old.isActive != new.isActive
       {
-        complaint = "\(replica) restarts as another: \(world)"
+        problem = "\(replica) restarts as another: \(world)"
       }
     }
     for traceEvent in traceEvents {
       guard case .send(_, let message, .replica(let sender), _, _) = traceEvent.kind,
         message.author == .replica(sender)
       else { continue }
-      hear(message, from: sender)
+      checkConsistency(message, from: sender)
     }
   }
 
-  private mutating func hear(_ message: Message, from sender: ReplicaID) {
+  private mutating func checkConsistency(_ message: Message, from sender: ReplicaID) {
     switch message {
-    case .prePrepare(let own, _):
-      hear(message, sender, own.view, own.sequence, own.digest)
-    case .prepare(let own): hear(message, sender, own.view, own.sequence, own.digest)
-    case .commit(let own): hear(message, sender, own.view, own.sequence, own.digest)
-    case .viewChange(let own):
-      goes(sender, to: own.view)
-      for (word, digest) in said
-      where word.kind == .commit && word.replica == sender && word.view < own.view
-        && word.sequence > own.stable.sequence
+    case .prePrepare(let prePrepare, _):
+      recordVote(message, sender, prePrepare.view, prePrepare.sequence, prePrepare.digest)
+    case .prepare(let prepare):
+      recordVote(message, sender, prepare.view, prepare.sequence, prepare.digest)
+    case .commit(let commit):
+      recordVote(message, sender, commit.view, commit.sequence, commit.digest)
+    case .viewChange(let viewChange):
+      recordView(of: sender, as: viewChange.view)
+      for (key, digest) in votedDigests
+      where key.kind == .commit && key.replica == sender && key.view < viewChange.view
+        && key.sequence > viewChange.stable.sequence
       {
-        guard let proof = own.prepared.first(where: { $0.sequence == word.sequence }),
-          proof.view > word.view || (proof.view == word.view && proof.digest == digest)
+        guard let proof = viewChange.prepared.first(where: { $0.sequence == key.sequence }),
+          proof.view > key.view || (proof.view == key.view && proof.digest == digest)
         else {
-          complaint = "\(sender) asks for \(own.view) and has forgotten its COMMIT \(word)"
+          problem = "\(sender) asks for \(viewChange.view) and has forgotten its COMMIT \(key)"
           return
         }
       }
@@ -269,20 +279,20 @@ private struct RandomRestartRun {
     }
   }
 
-  private mutating func hear(
+  private mutating func recordVote(
     _ message: Message, _ sender: ReplicaID, _ view: View, _ n: SequenceNumber, _ digest: Digest
   ) {
-    goes(sender, to: view)
-    let word = StatementKey(kind: message.kind, replica: sender, view: view, sequence: n)
-    if let then = said[word] {
-      if restarted.contains(sender) { compared += 1 }
-      if then != digest { complaint = "\(sender) says two things: \(word)" }
+    recordView(of: sender, as: view)
+    let key = VoteKey(kind: message.kind, replica: sender, view: view, sequence: n)
+    if let earlierDigest = votedDigests[key] {
+      if restarted.contains(sender) { repeatedVoteCount += 1 }
+      if earlierDigest != digest { problem = "\(sender) says two things: \(key)" }
     }
-    said[word] = digest
+    votedDigests[key] = digest
   }
 
-  private mutating func goes(_ sender: ReplicaID, to view: View) {
-    if view < views[sender] ?? View(0) { complaint = "\(sender) goes back to \(view)" }
-    views[sender] = max(view, views[sender] ?? View(0))
+  private mutating func recordView(of sender: ReplicaID, as view: View) {
+    if view < highestViews[sender] ?? View(0) { problem = "\(sender) goes back to \(view)" }
+    highestViews[sender] = max(view, highestViews[sender] ?? View(0))
   }
 }

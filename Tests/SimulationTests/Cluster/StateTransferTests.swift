@@ -19,7 +19,7 @@ import Testing
     #expect(digests[r2] != digests[r0] && digests[r1] == digests[r0] && digests[r3] == digests[r0])
 
     try testCluster.run(1_000)
-    #expect(testCluster.held(.stateTransfer) == [r2])
+    #expect(testCluster.replicas(thatTriggered: .stateTransfer) == [r2])
     #expect(testCluster.replica(r2).state == testCluster.replica(r0).state)
     #expect(testCluster.replica(r2).low == SequenceNumber(2))
     try testCluster.request(alice, "c")
@@ -39,14 +39,15 @@ import Testing
     for text in ["b", "c", "d"] { try testCluster.request(alice, text) }
     for _ in 0..<200 where testCluster.replica(r2).lastExecuted < SequenceNumber(4) {
       try testCluster.run(10)
-      for one in testCluster.checkpoints(to: r2) where !one.isHeld {
-        try testCluster.perform(.hold(.number(one.id)))
+      for envelope in testCluster.checkpoints(to: r2) where !envelope.isHeld {
+        try testCluster.perform(.hold(.number(envelope.id)))
       }
     }
     try testCluster.run(300)
     for n in [2, 4] {
-      for one in testCluster.checkpoints(to: r2) where one.message.sequence == SequenceNumber(n) {
-        try testCluster.perform(.release(.number(one.id)))
+      for envelope in testCluster.checkpoints(to: r2)
+      where envelope.message.sequence == SequenceNumber(n) {
+        try testCluster.perform(.release(.number(envelope.id)))
       }
       try testCluster.run(300)
       #expect(testCluster.replica(r2).transfer?.sequence == SequenceNumber(2))
@@ -71,7 +72,7 @@ import Testing
 
   /// Returns a cluster in which R3 has just been reconnected after missing a stable checkpoint
   /// above its high watermark.
-  private func leftBehind() throws -> TestCluster {
+  private func clusterWithLaggingR3() throws -> TestCluster {
     var testCluster = TestCluster()
     try testCluster.isolate(r3)
     for text in ["a", "b", "c", "d", "e", "f"] { try testCluster.request(alice, text) }
@@ -82,7 +83,7 @@ import Testing
   }
 
   /// Runs until R3 starts a state transfer, and returns the transfer's source and checkpoint.
-  private func asks(_ testCluster: inout TestCluster) throws -> (
+  private func runUntilTransferStarts(_ testCluster: inout TestCluster) throws -> (
     source: ReplicaID, n: SequenceNumber
   ) {
     for text in ["g", "h"] { try testCluster.request(alice, text) }
@@ -94,19 +95,21 @@ import Testing
   @Test func `fetched state with the wrong digest is rejected, and another replica is asked`()
     throws
   {
-    var testCluster = try leftBehind()
-    let (liar, n) = try asks(&testCluster)
-    try testCluster.perform(.silence(liar))
-    try testCluster.forge(liar, r3, .dataState(n))
+    var testCluster = try clusterWithLaggingR3()
+    let (byzantine, n) = try runUntilTransferStarts(&testCluster)
+    try testCluster.perform(.silence(byzantine))
+    try testCluster.forge(byzantine, r3, .dataState(n))
     try testCluster.run(100)
-    #expect(testCluster.dismissals(.dataDigest, by: r3) == 1)
+    #expect(testCluster.discardCount(.dataDigest, by: r3) == 1)
     #expect(testCluster.replica(r3).lastExecuted == .zero)
 
     try testCluster.run(until: .executed(n.number, by: r3))
-    let honest = try #require([r0, r1, r2].first { $0 != liar })
+    let honest = try #require([r0, r1, r2].first { $0 != byzantine })
     #expect(testCluster.replica(r3).state == testCluster.replica(honest).state)
-    #expect(testCluster.asked(by: r3).count >= 2)
-    #expect(testCluster.asked(by: r3)[0] == liar && testCluster.asked(by: r3)[1] != liar)
+    #expect(testCluster.stateTransferSources(of: r3).count >= 2)
+    #expect(
+      testCluster.stateTransferSources(of: r3)[0] == byzantine
+        && testCluster.stateTransferSources(of: r3)[1] != byzantine)
     #expect(testCluster.world.violations.isEmpty)
   }
 
@@ -114,35 +117,35 @@ import Testing
   func `state transfer tries another replica if its source crashes`()
     throws
   {
-    var testCluster = try leftBehind()
-    let (source, n) = try asks(&testCluster)
-    let asked = testCluster.world.now
+    var testCluster = try clusterWithLaggingR3()
+    let (source, n) = try runUntilTransferStarts(&testCluster)
+    let fetchTime = testCluster.world.now
     try testCluster.perform(.crash(source))
     try testCluster.run(until: .executed(n.number, by: r3))
-    #expect(testCluster.asked(by: r3)[0] == source)
-    #expect(testCluster.asked(by: r3)[1] != source)
-    #expect(testCluster.world.now.microseconds - asked.microseconds >= 1_000_000)
+    #expect(testCluster.stateTransferSources(of: r3)[0] == source)
+    #expect(testCluster.stateTransferSources(of: r3)[1] != source)
+    #expect(testCluster.world.now.microseconds - fetchTime.microseconds >= 1_000_000)
     #expect(testCluster.world.violations.isEmpty)
   }
 
   @Test func `a slow state transfer restarts at a newer stable checkpoint`()
     throws
   {
-    var testCluster = try leftBehind()
-    let (source, n) = try asks(&testCluster)
+    var testCluster = try clusterWithLaggingR3()
+    let (source, n) = try runUntilTransferStarts(&testCluster)
     // Hold R3's FETCH in the network.
     try testCluster.hold(.fetch, r3, source)
-    let asked = try #require(testCluster.world.inFlight.first { $0.message.kind == .fetch })
+    let heldFetch = try #require(testCluster.world.inFlight.first { $0.message.kind == .fetch })
     for text in ["i", "j", "k", "l", "m", "n"] { try testCluster.request(alice, text) }
     try testCluster.run(until: .accepted(alice, 14))
     try testCluster.run(until: .executed(12, by: r3))
-    let wanted = testCluster.statesWanted(by: r3)
-    #expect(wanted.first == n && (wanted.last ?? .zero) > n)
+    let requested = testCluster.checkpointsRequested(by: r3)
+    #expect(requested.first == n && (requested.last ?? .zero) > n)
     #expect(testCluster.replica(r3).state.store["x"]?.hasPrefix("abcdefghijkl") == true)
     // The old FETCH finally arrives, after its checkpoint has been discarded.
-    try testCluster.perform(.release(.number(asked.id)))
+    try testCluster.perform(.release(.number(heldFetch.id)))
     try testCluster.run(200)
-    #expect(testCluster.dismissals(.dataHeld, by: source) > 0)
+    #expect(testCluster.discardCount(.dataHeld, by: source) > 0)
     #expect(testCluster.world.violations.isEmpty)
   }
 
@@ -163,16 +166,16 @@ extension TestCluster {
   /// Returns the digest in each replica's first CHECKPOINT for sequence number `n`.
   fileprivate func checkpointDigests(at n: Int) -> [ReplicaID: Digest] {
     traceEvents.reduce(into: [:]) { digests, traceEvent in
-      if case .send(_, .checkpoint(let own), .replica(let sender), _, _) = traceEvent.kind,
-        own.replica == sender, own.sequence.number == n, digests[sender] == nil
+      if case .send(_, .checkpoint(let checkpoint), .replica(let sender), _, _) = traceEvent.kind,
+        checkpoint.replica == sender, checkpoint.sequence.number == n, digests[sender] == nil
       {
-        digests[sender] = own.digest
+        digests[sender] = checkpoint.digest
       }
     }
   }
 
   /// The checkpoints whose state a replica asked for, in order.
-  fileprivate func statesWanted(by replica: ReplicaID) -> [SequenceNumber] {
+  fileprivate func checkpointsRequested(by replica: ReplicaID) -> [SequenceNumber] {
     traceEvents.compactMap {
       if case .send(_, .fetch(let fetch), .replica(replica), _, _) = $0.kind,
         case .state(let n, _) = fetch.item

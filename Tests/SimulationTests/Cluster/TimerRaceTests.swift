@@ -5,7 +5,7 @@ import Testing
 @Suite struct `Simultaneous and staggered view-change timers` {
   /// Returns a cluster whose primary has crashed and whose backups all run a view-change timer for
   /// a pending request.
-  private func waiting(_ cluster: Cluster = .four) throws -> TestCluster {
+  private func clusterWithRunningTimers(_ cluster: Cluster = .four) throws -> TestCluster {
     var testCluster = TestCluster(cluster: cluster, latency: 10...90)
     try testCluster.perform(.crash(r0))
     try testCluster.request(alice, "a")
@@ -20,18 +20,18 @@ import Testing
     replicas: Int
   ) throws {
     let cluster = try #require(Cluster(replicaCount: replicas))
-    var testCluster = try waiting(cluster)
+    var testCluster = try clusterWithRunningTimers(cluster)
     let before = testCluster.timers
     #expect(Set(before.map(\.due)).count > 1)
     try testCluster.perform(.spreadTimers(by: .seconds(0)))
-    let last = try #require(before.map(\.due).max())
-    #expect(testCluster.timers.map(\.due) == before.map { _ in last })
+    let latestDeadline = try #require(before.map(\.due).max())
+    #expect(testCluster.timers.map(\.due) == before.map { _ in latestDeadline })
     #expect(testCluster.world.areTimersSpread(by: .seconds(0)))
 
     try testCluster.run(until: .accepted(alice))
     try testCluster.run(1_000)
-    let fired = testCluster.fired.prefix(cluster.replicaCount - 1)
-    #expect(fired.map(\.time) == fired.map { _ in last })
+    let fired = testCluster.firedTimers.prefix(cluster.replicaCount - 1)
+    #expect(fired.map(\.time) == fired.map { _ in latestDeadline })
     #expect(fired.map(\.replica) == cluster.replicas.dropFirst().map { $0 })
     try testCluster.expectViewOne(cluster)
   }
@@ -41,7 +41,7 @@ import Testing
     replicas: Int
   ) throws {
     let cluster = try #require(Cluster(replicaCount: replicas))
-    var testCluster = try waiting(cluster)
+    var testCluster = try clusterWithRunningTimers(cluster)
     let before = testCluster.timers
     try testCluster.perform(.spreadTimers(by: .milliseconds(300)))
     let after = testCluster.timers
@@ -56,34 +56,37 @@ import Testing
     try testCluster.run(1_000)
     // The first f + 1 backups time out. Their VIEW-CHANGEs reach the other backups before those
     // time out.
-    let weak = cluster.faultsTolerated + 1
-    #expect(testCluster.fired.prefix(weak).map(\.replica) == (1...weak).map { ReplicaID($0) })
-    #expect(!testCluster.held(.join).isEmpty)
-    #expect(testCluster.held(.join).allSatisfy { $0.index > weak })
+    let weakQuorum = cluster.faultsTolerated + 1
+    #expect(
+      testCluster.firedTimers.prefix(weakQuorum).map(\.replica)
+        == (1...weakQuorum).map { ReplicaID($0) })
+    #expect(!testCluster.replicas(thatTriggered: .join).isEmpty)
+    #expect(testCluster.replicas(thatTriggered: .join).allSatisfy { $0.index > weakQuorum })
     try testCluster.expectViewOne(cluster)
   }
 
   @Test func `spreading timers emits events only for timers whose deadline changes`()
     throws
   {
-    var testCluster = try waiting()
+    var testCluster = try clusterWithRunningTimers()
     try testCluster.perform(.spreadTimers(by: .milliseconds(300)))
-    let (timers, told) = (testCluster.timers, testCluster.traceEvents.count)
+    let (timers, eventCount) = (testCluster.timers, testCluster.traceEvents.count)
     try testCluster.perform(.spreadTimers(by: .milliseconds(300)))
     #expect(testCluster.timers == timers)
     #expect(
-      testCluster.traceEvents.dropFirst(told).map(\.kind) == [
+      testCluster.traceEvents.dropFirst(eventCount).map(\.kind) == [
         .command(.spreadTimers(by: .milliseconds(300))),
         .fault(.spreadTimers(by: .milliseconds(300))),
       ])
     try testCluster.perform(.spreadTimers(by: .seconds(0)))
     #expect(Set(testCluster.timers.map(\.due)) == [timers[2].due])
-    let set = testCluster.traceEvents.suffix(2).map(\.kind)
-    #expect(set == [r1, r2].map { .timerSet(.replica($0), .viewChange, for: timers[2].due) })
+    let timerEvents = testCluster.traceEvents.suffix(2).map(\.kind)
+    #expect(
+      timerEvents == [r1, r2].map { .timerSet(.replica($0), .viewChange, for: timers[2].due) })
   }
 
   @Test func `spreading timers gives a replica and its twin the same deadline`() throws {
-    var testCluster = try waiting()
+    var testCluster = try clusterWithRunningTimers()
     try testCluster.perform(.twin(r3, []))
     try testCluster.perform(.spreadTimers(by: .milliseconds(300)))
     let timers = testCluster.timers
@@ -100,39 +103,39 @@ import Testing
   @Test func `spreading timers is rejected unless at least two are running`() throws {
     var testCluster = TestCluster(latency: 10...90)
     #expect(
-      testCluster.refusal(.spreadTimers(by: .seconds(0)))?.reason
+      testCluster.rejection(of: .spreadTimers(by: .seconds(0)))?.reason
         == "no view-change timer is running")
     try testCluster.perform(.misbehaveClient(alice, .onlyTo(r2)))
     try testCluster.request(alice, "a")
     try testCluster.run(30)
     while testCluster.timers.isEmpty { try testCluster.perform(.step) }
     #expect(
-      testCluster.refusal(.spreadTimers(by: .seconds(1)))?.reason
+      testCluster.rejection(of: .spreadTimers(by: .seconds(1)))?.reason
         == "only \(testCluster.timers[0].owner)'s view-change timer is running")
-    var waiting = try waiting()
-    #expect(waiting.refusal(.spreadTimers(by: .seconds(3_601))) != nil)
-    try waiting.perform(.crash(r1))
-    try waiting.perform(.crash(r2))
+    var waitingCluster = try clusterWithRunningTimers()
+    #expect(waitingCluster.rejection(of: .spreadTimers(by: .seconds(3_601))) != nil)
+    try waitingCluster.perform(.crash(r1))
+    try waitingCluster.perform(.crash(r2))
     #expect(
-      waiting.refusal(.spreadTimers(by: .seconds(0)))?.reason
+      waitingCluster.rejection(of: .spreadTimers(by: .seconds(0)))?.reason
         == "only R3's view-change timer is running")
   }
 
   @Test func `spreading timers is deterministic and is undone by seeking back`() throws {
-    var one = try waiting()
-    let step = one.history.step
-    let before = one.world
-    try one.perform(.spreadTimers(by: .seconds(0)))
-    try one.run(until: .accepted(alice))
-    var other = try waiting()
-    try other.perform(.spreadTimers(by: .seconds(0)))
-    try other.run(until: .accepted(alice))
-    #expect(one.world == other.world)
-    var history = one.history
+    var first = try clusterWithRunningTimers()
+    let step = first.history.step
+    let before = first.world
+    try first.perform(.spreadTimers(by: .seconds(0)))
+    try first.run(until: .accepted(alice))
+    var second = try clusterWithRunningTimers()
+    try second.perform(.spreadTimers(by: .seconds(0)))
+    try second.run(until: .accepted(alice))
+    #expect(first.world == second.world)
+    var history = first.history
     history.seek(step)
     #expect(history.world == before)
-    history.seek(one.history.step)
-    #expect(history.world == one.world)
+    history.seek(first.history.step)
+    #expect(history.world == first.world)
   }
 }
 
@@ -145,7 +148,7 @@ extension TestCluster {
   }
 
   /// The view-change timers that have run out, in order.
-  fileprivate var fired: [(replica: ReplicaID, time: Instant)] {
+  fileprivate var firedTimers: [(replica: ReplicaID, time: Instant)] {
     traceEvents.compactMap {
       if case .timerFired(.replica(let replica), .viewChange) = $0.kind {
         (replica, $0.time)
@@ -155,7 +158,7 @@ extension TestCluster {
     }
   }
 
-  fileprivate mutating func refusal(_ command: Command) -> CommandError? {
+  fileprivate mutating func rejection(of command: Command) -> CommandError? {
     do {
       try perform(command)
       return nil
@@ -166,7 +169,7 @@ extension TestCluster {
 
   /// Checks that every backup has entered view 1 and executed alice's request.
   fileprivate func expectViewOne(_ cluster: Cluster) throws {
-    #expect(entered(1).count == cluster.replicaCount - 1)
+    #expect(replicas(thatEnteredView: 1).count == cluster.replicaCount - 1)
     for replica in cluster.replicas.dropFirst() { #expect(executed(by: replica) == ["1:alice/1"]) }
     #expect(world.violations.isEmpty)
   }

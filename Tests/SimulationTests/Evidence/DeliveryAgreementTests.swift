@@ -6,8 +6,10 @@ import Testing
 @testable import Evidence
 
 @Suite struct `The delivery status of a message` {
-  @Test func `the Message tab, the Ladder tab and the exports show the same delivery status`() throws {
-    var seen: Set<DeliveryStatus.Category> = []
+  @Test func `the Message tab, the Ladder tab and the exports show the same delivery status`()
+    throws
+  {
+    var seenCategories: Set<DeliveryStatus.Category> = []
     var laterVerdicts = 0
     for seed: UInt64 in 1...12 {
       var walk = RandomWalk(seed: seed)
@@ -18,21 +20,21 @@ import Testing
       var (ladder, export) = (SequenceDiagramChunk(from: 1), MessageLog.complete)
       history.visit(1...history.step) {
         ladder.append($0)
-        export.append($0, at: ladder.last, in: .pbft)
+        export.append($0, at: ladder.lastStep, in: .pbft)
       }
       for row in ladder.diagramRows {
         for copy in row.copies {
           var outcome = DeliveryOutcome()
-          ladder.follow(copy, of: row, upTo: history.step, &outcome)
+          ladder.applyEvents(for: copy, of: row, upTo: history.step, to: &outcome)
           // Exports draw no arrow for a copy that never left its sender.
-          guard outcome.fate.isLast, outcome.fate != .withheld else { continue }
+          guard outcome.category.isFinal, outcome.category != .withheld else { continue }
           #expect(
-            export.states(of: copy.id).last?.arrow.fate == outcome.state.latest,
+            export.states(of: copy.id).last?.arrow.status == outcome.state.latestStatus,
             "seed \(seed), #\(copy.id)")
           // Looking up a message replays the history, so check only a sample of the ordinary
           // deliveries.
           guard
-            seen.insert(outcome.fate).inserted || outcome.state.laterVerdict != nil
+            seenCategories.insert(outcome.category).inserted || outcome.state.laterVerdict != nil
               || copy.id % 40 == 0
           else { continue }
           #expect(
@@ -42,6 +44,6 @@ import Testing
         }
       }
     }
-    #expect(seen == [.counts, .kept, .refused, .lost, .late] && laterVerdicts > 0)
+    #expect(seenCategories == [.counted, .kept, .rejected, .lost, .late] && laterVerdicts > 0)
   }
 }

@@ -9,11 +9,11 @@ import Testing
   @Test(arguments: 0..<4)
   func `every vote status and count in the quorum table matches the trace`(_ part: Int) throws {
     for seed in Seeds.part(part, of: 4, outOf: 24) {
-      var storm = RandomQuorumRun(seed)
+      var randomRun = RandomQuorumRun(seed)
       for _ in 0..<30 {
-        storm.injectFaults()
-        if let complaint = storm.complaint {
-          fail(complaint, seed)
+        randomRun.injectFaults()
+        if let problem = randomRun.problem {
+          fail(problem, seed)
           return
         }
       }
@@ -24,32 +24,35 @@ import Testing
     throws
   {
     for seed in Seeds.part(0, of: 1, outOf: 6) {
-      var storm = RandomQuorumRun(seed)
-      var strays = EventArchive(of: .strayVotes)
-      var spending = MessageCostTracker()
+      var randomRun = RandomQuorumRun(seed)
+      var strayVoteArchive = EventArchive(of: .strayVotes)
+      var costTracker = MessageCostTracker()
       for round in 0..<12 {
-        storm.injectFaults()
-        if round % 3 == 2 { storm.goBack() }
-        strays.follow(storm.history)
-        spending.follow(storm.history)
-        let all = Array(storm.history.traceEvents(in: 1...max(storm.history.step, 1)).joined())
-          .filter { $0.step <= storm.history.step }
-        let world = storm.history.world
-        for n in QuorumTable.numbers(in: world).prefix(12) {
-          let plain = QuorumTable(n, in: world, strays: all)
-          let kept = QuorumTable(n, in: world, strays: strays.past(of: storm.history))
-          if plain != kept { fail("the table of \(n) differs", seed) }
+        randomRun.injectFaults()
+        if round % 3 == 2 { randomRun.goBack() }
+        strayVoteArchive.follow(randomRun.history)
+        costTracker.follow(randomRun.history)
+        let allEvents = Array(
+          randomRun.history.traceEvents(in: 1...max(randomRun.history.step, 1)).joined()
+        )
+        .filter { $0.step <= randomRun.history.step }
+        let world = randomRun.history.world
+        for n in QuorumTable.sequenceNumbers(in: world).prefix(12) {
+          let fromFullTrace = QuorumTable(n, in: world, strays: allEvents)
+          let fromArchive = QuorumTable(
+            n, in: world, strays: strayVoteArchive.past(of: randomRun.history))
+          if fromFullTrace != fromArchive { fail("the table of \(n) differs", seed) }
         }
-        check(spending, all, storm.history, seed)
+        checkCosts(costTracker, allEvents, randomRun.history, seed)
       }
     }
   }
 
   /// Checks each request's tracked cost against a direct count of the messages sent.
-  private func check(
-    _ spending: MessageCostTracker, _ all: [TraceEvent], _ history: History, _ seed: UInt64
+  private func checkCosts(
+    _ costTracker: MessageCostTracker, _ allEvents: [TraceEvent], _ history: History, _ seed: UInt64
   ) {
-    let sent = all.compactMap { traceEvent in
+    let sent = allEvents.compactMap { traceEvent in
       if case .send(_, let message, _, _, _) = traceEvent.kind { message } else { nil }
     }
     var names: [RequestName] = []
@@ -69,7 +72,7 @@ import Testing
       func votes(_ kind: Message.Kind) -> Int {
         sent.count { $0.kind == kind && $0.digest.map(digests.contains) ?? false }
       }
-      let cost = spending.cost(of: name, upTo: history.step)
+      let cost = costTracker.cost(of: name, upTo: history.step)
       let requests = sent.count {
         if case .request(let request) = $0 { RequestName(request) == name } else { false }
       }
@@ -80,23 +83,25 @@ import Testing
           false
         }
       }
-      let counted = [cost.requests, cost.prePrepares, cost.prepares, cost.commits, cost.replies]
-      let plain = [requests, votes(.prePrepare), votes(.prepare), votes(.commit), replies]
-      if counted != plain { fail("\(name) cost \(plain), and it says \(counted)", seed) }
-      if cost.total != plain.reduce(0, +) { fail("\(name): \(cost.total) in all", seed) }
+      let tracked = [cost.requests, cost.prePrepares, cost.prepares, cost.commits, cost.replies]
+      let expected = [requests, votes(.prePrepare), votes(.prepare), votes(.commit), replies]
+      if tracked != expected { fail("\(name) cost \(expected), and it says \(tracked)", seed) }
+      if cost.total != expected.reduce(0, +) { fail("\(name): \(cost.total) in all", seed) }
     }
   }
 
   @Test(arguments: [4, 7, 13])
-  func `a fault-free request costs the number of messages that the paper's protocol sends`(_ count: Int) throws {
+  func `a fault-free request costs the number of messages that the paper's protocol sends`(
+    _ count: Int
+  ) throws {
     let cluster = try #require(Cluster(replicaCount: count))
     var testCluster = TestCluster(cluster: cluster)
     try testCluster.request(alice, "a")
     try testCluster.run(until: .accepted(alice))
     try testCluster.run(200)
-    var spending = MessageCostTracker()
-    spending.follow(testCluster.history)
-    let cost = spending.cost(of: request(alice), upTo: testCluster.history.step)
+    var costTracker = MessageCostTracker()
+    costTracker.follow(testCluster.history)
+    let cost = costTracker.cost(of: request(alice), upTo: testCluster.history.step)
     #expect(cost == Cost(ofOneRequestIn: cluster))
     #expect(count != 4 || cost.total == 29)
   }
@@ -115,7 +120,7 @@ import Testing
     let table = QuorumTable(n1, in: testCluster.world, strays: testCluster.traceEvents)
     #expect(table.digests.count == 2)
     let (a, b) = (table.digests[0], table.digests[1])
-    #expect(table.columns.map(\.accepted) == [a, a, a, b])
+    #expect(table.columns.map(\.acceptedDigest) == [a, a, a, b])
     func states(_ kind: VoteKind, _ sender: ReplicaID) -> [VoteStatus.State] {
       table.block(kind).rows.first { $0.sender == sender }?.statuses.map(\.state) ?? []
     }
@@ -125,7 +130,9 @@ import Testing
     #expect(table.replies.map(\.request) == [request(alice), request(bob)])
   }
 
-  @Test func `below the low watermark the quorum table shows only the checkpoint certificate`() throws {
+  @Test func `below the low watermark the quorum table shows only the checkpoint certificate`()
+    throws
+  {
     var testCluster = TestCluster()
     for (round, client) in [alice, bob].enumerated() {
       try testCluster.request(client, "\(round)")
@@ -144,49 +151,49 @@ import Testing
 struct RandomQuorumRun {
   private(set) var history: History
   private var randomSource: RandomSource
-  private var plain: ReferenceVoteTable
+  private var reference: ReferenceVoteTable
 
   init(_ seed: UInt64) {
     randomSource = RandomSource(seed)
     let cluster = randomSource.chance(25) ? Cluster(replicaCount: 7) ?? .four : .four
-    let interval = randomSource.one(of: [2, 3, 5])
+    let interval = randomSource.element(of: [2, 3, 5])
     let settings = Settings(
       cluster: cluster, checkpointInterval: interval, logSize: interval * 2,
-      assignAhead: min(4, interval * 2), batchSize: randomSource.one(of: [1, 1, 3]),
-      viewChangeTimeout: .milliseconds(randomSource.one(of: [400, 2_000])))
+      assignAhead: min(4, interval * 2), batchSize: randomSource.element(of: [1, 1, 3]),
+      viewChangeTimeout: .milliseconds(randomSource.element(of: [400, 2_000])))
     history = History(
       Configuration(
         settings: settings, seed: seed, clientCount: 2, leastLatency: .milliseconds(10),
-        mostLatency: .milliseconds(randomSource.one(of: [60, 200])), scheme: .ideal))
-    plain = ReferenceVoteTable(history.world)
-    let liar = ReplicaID(randomSource.below(cluster.replicaCount))
+        mostLatency: .milliseconds(randomSource.element(of: [60, 200])), scheme: .ideal))
+    reference = ReferenceVoteTable(history.world)
+    let byzantine = ReplicaID(randomSource.below(cluster.replicaCount))
     let kinds: [FaultKind] = [
       .secondProposal, .wrongVotes, .repeatVotes, .withhold, .twoFaced, .wrongCheckpoints,
       .lieToClients, .usurp, .forgeSender, .wrongDigest,
     ]
     switch randomSource.below(4) {
-    case 0: attempt(.misbehave(liar, FaultSpecification(randomSource.one(of: kinds))))
-    case 1: attempt(.equivocate(liar, Equivocation()))
-    case 2: attempt(.silence(liar))
+    case 0: attempt(.misbehave(byzantine, FaultSpecification(randomSource.element(of: kinds))))
+    case 1: attempt(.equivocate(byzantine, Equivocation()))
+    case 2: attempt(.silence(byzantine))
     default: break
     }
   }
 
   private mutating func attempt(_ command: Command) {
-    if let traceEvents = try? history.perform(command) { plain.take(traceEvents) }
+    if let traceEvents = try? history.perform(command) { reference.record(traceEvents) }
   }
 
   /// Injects a random fault and advances time.
   mutating func injectFaults() {
     let world = history.world
-    let client = randomSource.one(of: world.clients).id
+    let client = randomSource.element(of: world.clients).id
     let replica = ReplicaID(randomSource.below(world.replicas.count))
     let copies = world.inFlight
     if randomSource.chance(50) {
       attempt(.request(client, .append(key: "x", value: "\(randomSource.below(100))")))
     }
     if !copies.isEmpty {
-      let copy = MessageReference.number(randomSource.one(of: copies).id)
+      let copy = MessageReference.number(randomSource.element(of: copies).id)
       switch randomSource.below(8) {
       case 0, 1: attempt(.drop(copy))
       case 2: attempt(.duplicate(copy))
@@ -215,53 +222,57 @@ struct RandomQuorumRun {
   }
 
   /// A description of the first error in the current quorum tables, or nil if they are correct.
-  var complaint: String? {
+  var problem: String? {
     let world = history.world
-    let all = Array(history.traceEvents(in: 1...max(history.step, 1)).joined())
-    for n in QuorumTable.numbers(in: world) {
-      let table = QuorumTable(n, in: world, strays: all)
+    let allEvents = Array(history.traceEvents(in: 1...max(history.step, 1)).joined())
+    for n in QuorumTable.sequenceNumbers(in: world) {
+      let table = QuorumTable(n, in: world, strays: allEvents)
       for column in table.columns {
-        if let complaint = complaint(table, column) {
-          return "\(n) at \(column.replica): \(complaint)"
+        if let problem = problem(table, column) {
+          return "\(n) at \(column.replica): \(problem)"
         }
       }
     }
     return nil
   }
 
-  private func complaint(_ table: QuorumTable, _ column: QuorumColumn) -> String? {
-    let own = history.world.replicas[column.replica.index]
-    let slot = own.log[table.sequence]
+  private func problem(_ table: QuorumTable, _ column: QuorumColumn) -> String? {
+    let replica = history.world.replicas[column.replica.index]
+    let slot = replica.log[table.sequence]
     let blocks = [table.proposals, table.prepares, table.commits]
     // The table's counts must equal those that the replica uses for `prepared` and
     // `committed-local` (§4.2).
-    func counted(_ block: QuorumBlock) -> Int {
+    func countedVotes(_ block: QuorumBlock) -> Int {
       block.rows.reduce(0) { sum, row in
-        if case .counts(let count) = row.statuses[own.id.index].state { sum + count } else { sum }
+        if case .counts(let count) = row.statuses[replica.id.index].state {
+          sum + count
+        } else {
+          sum
+        }
       }
     }
     let prepares = slot?.matchingPrepares(in: history.world.settings) ?? 0
-    if counted(table.prepares) != prepares || column.prepares.have != prepares {
-      return "\(counted(table.prepares)) PREPAREs lit of \(prepares)"
+    if countedVotes(table.prepares) != prepares || column.prepares.have != prepares {
+      return "\(countedVotes(table.prepares)) PREPAREs lit of \(prepares)"
     }
     let commits = slot?.matchingCommits() ?? 0
-    if counted(table.commits) != commits || column.commits.have != commits {
-      return "\(counted(table.commits)) COMMITs lit of \(commits)"
+    if countedVotes(table.commits) != commits || column.commits.have != commits {
+      return "\(countedVotes(table.commits)) COMMITs lit of \(commits)"
     }
     if !column.isDiscarded, column.prepares.isReached, column.hasRequests,
-      own.phase(of: table.sequence) < .prepared
+      replica.phase(of: table.sequence) < .prepared
     {
       return "reaches 2f, and is not prepared"
     }
     // Skip faulty replicas: their logs hold the votes that the honest code produced, not the votes
     // actually sent.
-    guard plain.isPlain(own.id), !history.world.isFaulty(own.id) else { return nil }
+    guard reference.isModelled(replica.id), !history.world.isFaulty(replica.id) else { return nil }
     for block in blocks {
       for sender in history.world.cluster.replicas {
         guard let row = block.rows.first(where: { $0.sender == sender }) else { continue }
-        let voteStatus = row.statuses[own.id.index]
-        if let complaint = plain.complaint(about: voteStatus, table.sequence, at: own.id) {
-          return "\(block.voteKind.message.rawValue) of \(sender): \(complaint)"
+        let voteStatus = row.statuses[replica.id.index]
+        if let problem = reference.problem(with: voteStatus, table.sequence, at: replica.id) {
+          return "\(block.voteKind.message.rawValue) of \(sender): \(problem)"
         }
       }
     }

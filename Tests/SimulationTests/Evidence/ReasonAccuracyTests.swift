@@ -16,11 +16,11 @@ import Testing
     for seed in Seeds.part(0, of: 1, outOf: 120) + [302] {
       var world = cluster.world(seed: seed)
       for _ in 0..<4 {
-        let waiting = world.progress().map { ($0.reason, Optional($0.request)) }
-        let behind = world.summaries.compactMap {
+        let requestReasons = world.progress().map { ($0.reason, Optional($0.request)) }
+        let replicaReasons = world.summaries.compactMap {
           world.whyNot(.executed, $0.lastExecuted.next, at: $0.id)
         }
-        for (reason, request) in waiting + behind.map({ ($0, nil) }) {
+        for (reason, request) in requestReasons + replicaReasons.map({ ($0, nil) }) {
           for fact in facts(reason) {
             topics.insert(fact.topic)
             if !isTrue(fact, of: request, in: world) {
@@ -35,7 +35,7 @@ import Testing
       cluster == .reconfigured
       ? [.epochUnknown, .epochEnds, .votes, .replyQuorum, .readWaits, .tentative, .decisions]
       : [.election, .votes, .replies]
-    #expect(expected.subtracting(topics) == [] || Seeds.chosen != nil)
+    #expect(expected.subtracting(topics) == [] || Seeds.fromEnvironment != nil)
   }
 
   private func facts(_ reason: Reason) -> [Reason.Fact] {
@@ -49,10 +49,11 @@ import Testing
     case .recovering(let id), .primary(let id, _, .recovering):
       return world.viewstamped(id)?.status == .recovering
     case .primary(let id, _, .steppedDown): return world.paxos(id)?.role == .follower
-    case .primary(let id, let led, .elsewhere(let own, _)):
-      return view(id) == own && (world.protocol != .pbft || own.epoch == led.epoch)
-    case .elsewhere(let id, let own, let isActive):
-      return world.viewStatus(of: id) == ViewStatus(own, isActive: isActive)
+    case .primary(let id, let primaryView, .elsewhere(let currentView, _)):
+      return view(id) == currentView
+        && (world.protocol != .pbft || currentView.epoch == primaryView.epoch)
+    case .elsewhere(let id, let currentView, let isActive):
+      return world.viewStatus(of: id) == ViewStatus(currentView, isActive: isActive)
     case .epochUnknown(.replica(let id), let epoch):
       return view(id).epoch < epoch && epoch <= world.members.epoch
     case .epochUnknown(.client(let id), let epoch):
@@ -64,17 +65,17 @@ import Testing
         }
     case .hasLeft(let id, let epoch):
       return view(id).epoch == epoch && !world.replicas[id.index].isMember
-    case .awaitsNewView(let id, let wanted, _):
-      return wanted.place > 0 && view(id).epoch == wanted.epoch
-    case .viewChanges(_, let wanted, _, _, _), .notAsked(_, let wanted):
-      return wanted.place > 0 || wanted.epoch == 0
-    case .fewActive(let wanted, let have, _):
+    case .awaitsNewView(let id, let targetView, _):
+      return targetView.numberInEpoch > 0 && view(id).epoch == targetView.epoch
+    case .viewChanges(_, let targetView, _, _, _), .notAsked(_, let targetView):
+      return targetView.numberInEpoch > 0 || targetView.epoch == 0
+    case .fewActive(let targetView, let have, _):
       return have
         == world.members.replicas.count {
-          !world.isCrashed($0) && world.viewStatus(of: $0) == ViewStatus(wanted, isActive: true)
+          !world.isCrashed($0) && world.viewStatus(of: $0) == ViewStatus(targetView, isActive: true)
         }
-    case .election(_, let wanted, let id, let have, let need):
-      return view(id) == wanted && !world.summary(of: id).isActive && have < need
+    case .election(_, let targetView, let id, let have, let need):
+      return view(id) == targetView && !world.summary(of: id).isActive && have < need
         && need == world.machines.count / 2 + 1
     case .votes(_, _, _, let have, let need): return have < need
     case .replies(let id, let have, let need):
@@ -115,8 +116,8 @@ import Testing
     case .decisions(_, _, let have, let need), .unverifiedRequest(_, _, let have, let need),
       .acknowledgements(_, _, let have, let need), .unconfirmed(_, _, _, let have, let need):
       return have < need
-    case .newViewWaits(let id, let wanted, _):
-      return world.viewStatus(of: id) == ViewStatus(wanted, isActive: false)
+    case .newViewWaits(let id, let targetView, _):
+      return world.viewStatus(of: id) == ViewStatus(targetView, isActive: false)
     default: return true
     }
   }

@@ -11,67 +11,69 @@ import Testing
 /// remedy, and that the remedies end the wait.
 @Suite struct `Wait explanations in random runs` {
   static let parts = 4
-  static let count = 96
+  static let seedCount = 96
 
   @Test(arguments: 0..<parts)
   func `every pending request and every unreached phase has an explanation`(part: Int) {
-    var asked = 0
-    for seed in Seeds.part(part, of: Self.parts, outOf: Self.count) {
-      var storm = RandomWalk(seed: seed)
+    var reasonCount = 0
+    for seed in Seeds.part(part, of: Self.parts, outOf: Self.seedCount) {
+      var walk = RandomWalk(seed: seed)
       for _ in 0..<4 {
-        storm.injectFaults(rounds: 30)
-        asked += examine(storm.world, seed)
+        walk.injectFaults(rounds: 30)
+        reasonCount += checkAllReasons(walk.world, seed)
       }
     }
-    #expect(asked > 0 || Seeds.chosen != nil)
+    #expect(reasonCount > 0 || Seeds.fromEnvironment != nil)
   }
 
   @Test func `under reconfiguration, every wait has an explanation whose remedies end it`() {
-    var helped = 0
+    var stalledRuns = 0
     for seed in Seeds.part(0, of: 1, outOf: 60) {
       var world = FaultyCluster.reconfigured.world(seed: seed)
-      _ = examine(world, seed)
-      let wanted = world.clients.compactMap(\.outstanding).filter { !world.isFaulty($0.client) }
-      if !wanted.isEmpty { helped += 1 }
-      let commands = follow(&world, until: wanted)
-      if !isAnswered(wanted, world) {
+      _ = checkAllReasons(world, seed)
+      let pendingRequests = world.clients.compactMap(\.outstanding).filter {
+        !world.isFaulty($0.client)
+      }
+      if !pendingRequests.isEmpty { stalledRuns += 1 }
+      let commands = applyRemedies(&world, untilAnswered: pendingRequests)
+      if !isAnswered(pendingRequests, world) {
         fail(
-          "\(wanted) after \(commands.map(\.text)): \(world) \(world.progress().map(world.formatter.sentence))",
+          "\(pendingRequests) after \(commands.map(\.text)): \(world) \(world.progress().map(world.formatter.sentence))",
           seed)
       }
     }
-    #expect(helped > 20 || Seeds.chosen != nil)
+    #expect(stalledRuns > 20 || Seeds.fromEnvironment != nil)
   }
 
   /// Checks the explanation of every pending request, and of every unreached phase of every slot at
   /// every replica.
   ///
   /// Returns the number of explanations checked.
-  private func examine(_ world: World, _ seed: UInt64) -> Int {
-    var asked = 0
+  private func checkAllReasons(_ world: World, _ seed: UInt64) -> Int {
+    var reasonCount = 0
     let waiting = world.progress()
     let outstanding = world.clients.compactMap(\.outstanding)
     if waiting.map(\.request) != outstanding { fail("not every request has a reason", seed) }
-    for one in waiting {
-      asked += 1
-      judge(one.reason, "\(one.request)", seed)
+    for entry in waiting {
+      reasonCount += 1
+      checkReason(entry.reason, "\(entry.request)", seed)
     }
     for replica in world.replicas {
       for n in replica.low.number...replica.high.number + 1 where n > 0 {
         for milestone in Milestone.all(in: .pbft) {
           let n = SequenceNumber(n)
           let reason = world.whyNot(milestone, n, at: replica.id)
-          let isThere = hasReached(milestone, n, replica)
-          if (reason == nil) != isThere {
-            fail("\(replica.id) \(milestone) \(n): there \(isThere), \(reason as Any)", seed)
+          let isReached = hasReached(milestone, n, replica)
+          if (reason == nil) != isReached {
+            fail("\(replica.id) \(milestone) \(n): there \(isReached), \(reason as Any)", seed)
           }
           guard let reason else { continue }
-          asked += 1
-          judge(reason, "\(replica.id) \(milestone) \(n)", seed)
+          reasonCount += 1
+          checkReason(reason, "\(replica.id) \(milestone) \(n)", seed)
         }
       }
     }
-    return asked
+    return reasonCount
   }
 
   private func hasReached(
@@ -89,90 +91,94 @@ import Testing
 
   @Test(arguments: [ReplicationProtocol.vr, .paxos])
   func `in VR and Multi-Paxos, every wait has an explanation whose remedies end it`(
-    known: ReplicationProtocol
+    replicationProtocol: ReplicationProtocol
   ) {
-    var helped = 0
+    var stalledRuns = 0
     for seed in UInt64(1)...120 {
-      var storm = CrashTolerantWalk(seed: seed, of: known)
-      storm.injectFaults()
-      var world = storm.world
-      let wanted = world.clients.compactMap(\.outstanding)
+      var walk = CrashTolerantWalk(seed: seed, of: replicationProtocol)
+      walk.injectFaults()
+      var world = walk.world
+      let pendingRequests = world.clients.compactMap(\.outstanding)
       let waiting = world.progress()
-      if waiting.map(\.request) != wanted { fail("not every request has a reason", seed) }
-      for one in waiting { judge(one.reason, "\(one.request)", seed) }
+      if waiting.map(\.request) != pendingRequests { fail("not every request has a reason", seed) }
+      for entry in waiting { checkReason(entry.reason, "\(entry.request)", seed) }
       for replica in world.machines {
-        for n in world.askedNumbers(at: replica).map({ SequenceNumber($0) }) {
-          for milestone in Milestone.all(in: known) {
+        for n in world.queryableSequences(at: replica).map({ SequenceNumber($0) }) {
+          for milestone in Milestone.all(in: replicationProtocol) {
             let reason = world.whyNot(milestone, n, at: replica)
             if (reason == nil) != world.hasReached(milestone, n, at: replica) {
               fail("\(replica) \(milestone) \(n): \(reason as Any)", seed)
             }
-            if let reason { judge(reason, "\(replica) \(milestone) \(n)", seed) }
+            if let reason { checkReason(reason, "\(replica) \(milestone) \(n)", seed) }
           }
         }
       }
-      guard !wanted.isEmpty else { continue }
-      helped += 1
-      let commands = follow(&world, until: wanted)
-      if !isAnswered(wanted, world) {
-        fail("\(wanted) after \(commands): \(world) \(world.progress())", seed)
+      guard !pendingRequests.isEmpty else { continue }
+      stalledRuns += 1
+      let commands = applyRemedies(&world, untilAnswered: pendingRequests)
+      if !isAnswered(pendingRequests, world) {
+        fail("\(pendingRequests) after \(commands): \(world) \(world.progress())", seed)
       }
     }
-    #expect(helped > 40)
+    #expect(stalledRuns > 40)
   }
 
-  private func judge(_ reason: Reason, _ what: String, _ seed: UInt64) {
-    if reason.remedies.isEmpty { fail("\(what): nothing can be done about \(reason)", seed) }
+  private func checkReason(_ reason: Reason, _ context: String, _ seed: UInt64) {
+    if reason.remedies.isEmpty { fail("\(context): nothing can be done about \(reason)", seed) }
     let size = size(reason)
-    if size > 300 { fail("\(what): a chain of \(size)", seed) }
+    if size > 300 { fail("\(context): a chain of \(size)", seed) }
   }
 
   private func size(_ reason: Reason) -> Int { 1 + reason.causes.map(size).reduce(0, +) }
 
   @Test(arguments: 0..<parts)
   func `applying the suggested remedies completes every correct client's request`(part: Int) {
-    var helped = 0
-    for seed in Seeds.part(part, of: Self.parts, outOf: Self.count) {
-      var storm = RandomWalk(seed: seed)
-      storm.injectFaults(rounds: 120)
-      var world = storm.world
+    var stalledRuns = 0
+    for seed in Seeds.part(part, of: Self.parts, outOf: Self.seedCount) {
+      var walk = RandomWalk(seed: seed)
+      walk.injectFaults(rounds: 120)
+      var world = walk.world
       // A faulty client's request may never be answered.
-      let wanted = world.clients.compactMap(\.outstanding).filter { !world.isFaulty($0.client) }
-      guard !wanted.isEmpty else { continue }
-      helped += 1
-      let commands = follow(&world, until: wanted)
-      if !isAnswered(wanted, world) {
-        fail("\(wanted) after \(commands): \(world) \(world.progress())", seed)
+      let pendingRequests = world.clients.compactMap(\.outstanding).filter {
+        !world.isFaulty($0.client)
+      }
+      guard !pendingRequests.isEmpty else { continue }
+      stalledRuns += 1
+      let commands = applyRemedies(&world, untilAnswered: pendingRequests)
+      if !isAnswered(pendingRequests, world) {
+        fail("\(pendingRequests) after \(commands): \(world) \(world.progress())", seed)
       }
     }
-    #expect(helped > 0 || Seeds.chosen != nil)
+    #expect(stalledRuns > 0 || Seeds.fromEnvironment != nil)
   }
 
   /// Applies the suggested remedies, advancing time in between, and returns the commands applied.
   ///
   /// The limit is twelve commands times the number of replicas.
-  private func follow(_ world: inout World, until wanted: [Request]) -> [Command] {
-    var done: [Command] = []
+  private func applyRemedies(_ world: inout World, untilAnswered pendingRequests: [Request])
+    -> [Command]
+  {
+    var applied: [Command] = []
     var rounds = 0
-    let most = 12 * world.cluster.replicaCount
-    while done.count < most, rounds < 60, !isAnswered(wanted, world) {
+    let maxCommands = 12 * world.cluster.replicaCount
+    while applied.count < maxCommands, rounds < 60, !isAnswered(pendingRequests, world) {
       rounds += 1
-      let before = done.count
+      let countBefore = applied.count
       let remedies = world.progress().flatMap(\.reason.remedies)
       for (index, remedy) in remedies.enumerated()
-      where done.count < most && !remedies[..<index].contains(remedy) {
+      where applied.count < maxCommands && !remedies[..<index].contains(remedy) {
         switch remedy {
         // Byzantine replicas stay Byzantine, because the cluster must tolerate up to f of them.
         case .run, .honest, .fire: continue
-        default: if (try? world.perform(remedy)) != nil { done.append(remedy) }
+        default: if (try? world.perform(remedy)) != nil { applied.append(remedy) }
         }
       }
-      if done.count == before, rounds % 8 == 0 {
+      if applied.count == countBefore, rounds % 8 == 0 {
         // Waiting has not helped, so force a timer to fire.
         for case .fire(let owner, let name) in world.progress().flatMap(\.reason.remedies)
-        where done.count < most {
+        where applied.count < maxCommands {
           if (try? world.perform(.fire(owner, name))) != nil {
-            done.append(.fire(owner, name))
+            applied.append(.fire(owner, name))
             break
           }
         }
@@ -180,13 +186,13 @@ import Testing
       _ = try? world.perform(.run(.seconds(5)))
     }
     // Allow plenty of time, because clients back off after many retries.
-    for _ in 0..<10 where !isAnswered(wanted, world) {
+    for _ in 0..<10 where !isAnswered(pendingRequests, world) {
       _ = try? world.perform(.run(.seconds(400)))
     }
-    return done
+    return applied
   }
 
-  private func isAnswered(_ wanted: [Request], _ world: World) -> Bool {
-    wanted.allSatisfy { world.clients[$0.client.index].outstanding != $0 }
+  private func isAnswered(_ pendingRequests: [Request], _ world: World) -> Bool {
+    pendingRequests.allSatisfy { world.clients[$0.client.index].outstanding != $0 }
   }
 }

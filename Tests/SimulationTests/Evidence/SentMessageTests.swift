@@ -7,39 +7,41 @@ import Testing
 
 @Suite struct `Tracing a sent message through the history` {
   /// Replays a random faulty run into a history, and returns the history with all its events.
-  private func storm(_ seed: UInt64, rounds: Int) -> (history: History, traceEvents: [TraceEvent]) {
+  private func randomHistory(_ seed: UInt64, rounds: Int) -> (
+    history: History, traceEvents: [TraceEvent]
+  ) {
     var walk = RandomWalk(seed: seed)
     walk.injectFaults(rounds: rounds)
     var history = History(walk.world.configuration)
-    var all: [TraceEvent] = []
+    var allEvents: [TraceEvent] = []
     for command in walk.trial.commands {
-      if let those = try? history.perform(command) { all += those }
+      if let events = try? history.perform(command) { allEvents += events }
     }
-    return (history, all)
+    return (history, allEvents)
   }
 
   /// Returns the events of the message copy `id`, found by scanning the whole trace.
-  private func plain(_ id: Int, _ all: [TraceEvent]) -> [TraceEvent] {
+  private func referenceEvents(_ id: Int, _ allEvents: [TraceEvent]) -> [TraceEvent] {
     var found: [TraceEvent] = []
-    var kept: (message: Message, to: Principal, isTwin: Bool)?
-    for traceEvent in all {
+    var buffered: (message: Message, to: Principal, isTwin: Bool)?
+    for traceEvent in allEvents {
       let isTwin = if case .ofTwin = traceEvent.kind { true } else { false }
-      switch traceEvent.kind.ofEither {
+      switch traceEvent.kind.unwrappingTwin {
       case .send(id, _, _, _, _), .drop(id, _, _, _, _), .hold(id, _, _, _),
         .release(id, _, _, _, _), .alter(id, _, _, _, _), .duplicate(id, _, _, _, _, _),
         .duplicate(_, id, _, _, _, _):
         found.append(traceEvent)
-      case .receive(id, let message, _, let to, let finding):
+      case .receive(id, let message, _, let to, let result):
         found.append(traceEvent)
-        if finding.rule == .higherViewKept, finding.verdict == .kept {
-          kept = (message, to, isTwin)
+        if result.rule == .higherViewKept, result.verdict == .kept {
+          buffered = (message, to, isTwin)
         }
       case .observed(.replica(let replica), .judgedLater(let message, _)):
-        if let waiting = kept, waiting.message == message, waiting.to == .replica(replica),
+        if let waiting = buffered, waiting.message == message, waiting.to == .replica(replica),
           waiting.isTwin == isTwin
         {
           found.append(traceEvent)
-          kept = nil
+          buffered = nil
         }
       default: break
       }
@@ -49,23 +51,25 @@ import Testing
 
   @Test(arguments: Seeds.part(0, of: 1, outOf: 12))
   func `the events of each message copy match a scan of the whole trace`(_ seed: UInt64) {
-    var (history, all) = storm(seed, rounds: 60)
+    var (history, allEvents) = randomHistory(seed, rounds: 60)
     let total = history.world.copiesSent
     for id in stride(from: 1 + Int(seed % 3), through: total, by: max(total / 150, 1)) {
       guard let copy = history.sentMessage(of: id)?.copy(id) else {
         fail("#\(id) of \(total) is not found", seed)
         continue
       }
-      if copy.traceEvents != plain(id, all) {
-        fail("the journey of #\(id) is \(copy.traceEvents), not \(plain(id, all))", seed)
+      if copy.traceEvents != referenceEvents(id, allEvents) {
+        fail(
+          "the journey of #\(id) is \(copy.traceEvents), not \(referenceEvents(id, allEvents))",
+          seed)
       }
     }
     // After seeking back, only events up to the current step are reported.
     history.seek(history.end / 2)
-    let past = all.filter { $0.step <= history.step }
+    let past = allEvents.filter { $0.step <= history.step }
     for id in stride(from: 1, through: history.world.copiesSent, by: max(total / 60, 1)) {
       let copy = history.sentMessage(of: id)?.copy(id)
-      if copy?.traceEvents != plain(id, past) { fail("in the past #\(id) differs", seed) }
+      if copy?.traceEvents != referenceEvents(id, past) { fail("in the past #\(id) differs", seed) }
     }
     let next = history.world.copiesSent + 1
     if next <= total {
@@ -76,39 +80,42 @@ import Testing
   }
 
   @Test(arguments: Seeds.part(0, of: 1, outOf: 12))
-  func `a sent message groups the copies for all its recipients, even if they differ`(_ seed: UInt64)
-  {
-    let (history, all) = storm(seed, rounds: 50)
-    var isFirst: Set<Int> = []
-    for traceEvent in all {
+  func `a sent message groups the copies for all its recipients, even if they differ`(
+    _ seed: UInt64
+  ) {
+    let (history, allEvents) = randomHistory(seed, rounds: 50)
+    var firstCopyIDs: Set<Int> = []
+    for traceEvent in allEvents {
       guard case .send(let id, let message, let from, _, _) = traceEvent.kind else { continue }
-      guard id % 7 == 0, let sending = history.sentMessage(of: id) else { continue }
-      isFirst.insert(sending.copies.first?.id ?? 0)
-      if sending.step != traceEvent.step || sending.from != from {
+      guard id % 7 == 0, let sentMessage = history.sentMessage(of: id) else { continue }
+      firstCopyIDs.insert(sentMessage.copies.first?.id ?? 0)
+      if sentMessage.step != traceEvent.step || sentMessage.from != from {
         fail("#\(id): wrong step", seed)
       }
-      let own = sending.copies.filter { $0.original == nil }
-      if own.contains(where: { $0.sent.kind != message.kind }) { fail("#\(id): other kinds", seed) }
+      let originals = sentMessage.copies.filter { $0.original == nil }
+      if originals.contains(where: { $0.originalMessage.kind != message.kind }) {
+        fail("#\(id): other kinds", seed)
+      }
       // The copies of a multicast are sent in the same step and have consecutive IDs.
       var next = id + 1
-      for other in all where other.step == traceEvent.step {
+      for other in allEvents where other.step == traceEvent.step {
         guard case .send(next, message, from, let to, _) = other.kind,
-          !own.contains(where: { $0.to == to && $0.id < next })
+          !originals.contains(where: { $0.to == to && $0.id < next })
         else { continue }
-        if sending.copy(next) == nil { fail("#\(next) belongs to #\(id)", seed) }
+        if sentMessage.copy(next) == nil { fail("#\(next) belongs to #\(id)", seed) }
         next += 1
       }
-      for copy in own where history.sentMessage(of: copy.id) != sending {
+      for copy in originals where history.sentMessage(of: copy.id) != sentMessage {
         fail("#\(copy.id) and #\(id) are of one message", seed)
       }
     }
-    #expect(!isFirst.isEmpty)
+    #expect(!firstCopyIDs.isEmpty)
   }
 
   @Test func `a message held for thousands of steps is still traced to its delivery`() throws {
     var history = History(Configuration(seed: 5, scheme: .ideal))
-    var all: [TraceEvent] = []
-    func perform(_ command: Command) throws { all += try history.perform(command) }
+    var allEvents: [TraceEvent] = []
+    func perform(_ command: Command) throws { allEvents += try history.perform(command) }
     try perform(.request(ClientID(0), .append(key: "x", value: "a")))
     try perform(.step)
     let id = history.world.copiesSent
@@ -116,14 +123,16 @@ import Testing
     try perform(.load(every: .milliseconds(100)))
     while history.step < 9_000 { try perform(.run(.seconds(2))) }
     let held = try #require(history.sentMessage(of: id)?.copy(id))
-    #expect(held.status == .held && held.traceEvents == plain(id, all))
+    #expect(held.status == .held && held.traceEvents == referenceEvents(id, allEvents))
     try perform(.duplicate(.number(id)))
     try perform(.release(.number(id)))
     while history.step < 14_000 { try perform(.run(.seconds(2))) }
-    let sending = try #require(history.sentMessage(of: id))
-    #expect(sending.copies.map(\.traceEvents) == sending.copies.map { plain($0.id, all) })
-    #expect(sending.copies.count == 4 && sending.followed == history.step)
-    guard case .judged = sending.copy(id)?.status else {
+    let sentMessage = try #require(history.sentMessage(of: id))
+    #expect(
+      sentMessage.copies.map(\.traceEvents)
+        == sentMessage.copies.map { referenceEvents($0.id, allEvents) })
+    #expect(sentMessage.copies.count == 4 && sentMessage.lastTrackedStep == history.step)
+    guard case .judged = sentMessage.copy(id)?.status else {
       Issue.record("it arrived long after the rest")
       return
     }
@@ -135,10 +144,10 @@ import Testing
     // On a new branch, the same IDs refer to different message copies.
     try history.perform(.crash(ReplicaID(3)))
     while history.step < 9_000 { try history.perform(.run(.seconds(2))) }
-    let other = Array(history.traceEvents(in: 1...history.end).joined())
+    let branchEvents = Array(history.traceEvents(in: 1...history.end).joined())
     for id in stride(from: 2, through: history.world.copiesSent, by: 2_003) {
       let copy = history.sentMessage(of: id)?.copy(id)
-      #expect(copy?.traceEvents == plain(id, other), "#\(id) on the branch")
+      #expect(copy?.traceEvents == referenceEvents(id, branchEvents), "#\(id) on the branch")
     }
   }
 }

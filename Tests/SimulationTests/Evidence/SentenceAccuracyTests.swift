@@ -11,48 +11,49 @@ import Testing
 /// code that writes the sentences.
 @Suite struct `Numbers in explanatory sentences` {
   static let parts = 4
-  static let count = 64
+  static let seedCount = 64
 
-  private let patterns = Patterns()
+  private let patterns = RegexCache()
 
   @Test(arguments: 0..<parts)
   func `the numbers in explanatory sentences match the replicas' state`(part: Int) {
-    var checked = 0
-    for seed in Seeds.part(part, of: Self.parts, outOf: Self.count) {
-      var storm = RandomWalk(seed: seed)
+    var checkedCount = 0
+    for seed in Seeds.part(part, of: Self.parts, outOf: Self.seedCount) {
+      var walk = RandomWalk(seed: seed)
       for _ in 0..<3 {
-        storm.injectFaults(rounds: 30)
-        checked += findings(after: storm.world, seed) + reasons(in: storm.world, seed)
+        walk.injectFaults(rounds: 30)
+        checkedCount +=
+          checkArrivalSentences(after: walk.world, seed) + checkWaitSentences(in: walk.world, seed)
       }
     }
-    #expect(checked > 500 || Seeds.chosen != nil)
+    #expect(checkedCount > 500 || Seeds.fromEnvironment != nil)
   }
 
   /// Checks the sentences about the next message arrivals against the state before each arrival.
   ///
   /// Returns the number of phrases checked.
-  private func findings(after start: World, _ seed: UInt64) -> Int {
-    var (world, checked) = (start, 0)
+  private func checkArrivalSentences(after start: World, _ seed: UInt64) -> Int {
+    var (world, checkedCount) = (start, 0)
     for _ in 0..<80 {
       let before = world
       guard let traceEvents = try? world.perform(.step) else { break }
-      let formatter = EventFormatter(digests: world.letters, cluster: world.cluster)
+      let formatter = EventFormatter(digests: world.requestLabels, cluster: world.cluster)
       for traceEvent in traceEvents {
-        guard case .receive(_, let message, _, .replica(let id), let finding) = traceEvent.kind
+        guard case .receive(_, let message, _, .replica(let id), let result) = traceEvent.kind
         else { continue }
-        let facts = ArrivalOracle(message, at: before.replicas[id.index], before.settings)
-        checked += judge(formatter.sentence(finding), facts.claims, seed)
+        let oracle = ArrivalOracle(message, at: before.replicas[id.index], before.settings)
+        checkedCount += checkSentence(formatter.sentence(result), oracle.checks, seed)
       }
     }
-    return checked
+    return checkedCount
   }
 
   /// Checks the sentences that explain pending requests and unreached phases.
   ///
   /// Returns the number of phrases checked.
-  private func reasons(in world: World, _ seed: UInt64) -> Int {
-    let formatter = EventFormatter(digests: world.letters, cluster: world.cluster)
-    let claims = StateOracle(world).claims
+  private func checkWaitSentences(in world: World, _ seed: UInt64) -> Int {
+    let formatter = EventFormatter(digests: world.requestLabels, cluster: world.cluster)
+    let checks = StateOracle(world).checks
     var reasons = world.progress().map(\.reason)
     for replica in world.replicas {
       for milestone in Milestone.all(in: .pbft) {
@@ -61,21 +62,21 @@ import Testing
         }
       }
     }
-    return reasons.flatMap(formatter.lines).reduce(0) { $0 + judge($1, claims, seed) }
+    return reasons.flatMap(formatter.lines).reduce(0) { $0 + checkSentence($1, checks, seed) }
   }
 
-  private func judge(_ sentence: String, _ claims: [PhraseCheck], _ seed: UInt64) -> Int {
-    var checked = 0
-    for claim in claims {
-      for match in sentence.matches(of: patterns[claim.pattern]) {
-        checked += 1
+  private func checkSentence(_ sentence: String, _ checks: [PhraseCheck], _ seed: UInt64) -> Int {
+    var checkedCount = 0
+    for check in checks {
+      for match in sentence.matches(of: patterns[check.pattern]) {
+        checkedCount += 1
         let words = match.output.compactMap { $0.substring.map(String.init) }
-        if let truth = claim.truth(Array(words.dropFirst())) {
-          fail("“\(sentence)”: \(truth)", seed)
+        if let problem = check.findProblem(Array(words.dropFirst())) {
+          fail("“\(sentence)”: \(problem)", seed)
         }
       }
     }
-    return checked
+    return checkedCount
   }
 }
 
@@ -84,38 +85,38 @@ import Testing
 private struct PhraseCheck {
   /// A regular expression.
   let pattern: String
-  let truth: ([String]) -> String?
+  let findProblem: ([String]) -> String?
 
-  init(_ pattern: String, _ truth: @escaping ([String]) -> String?) {
-    (self.pattern, self.truth) = (pattern, truth)
+  init(_ pattern: String, _ findProblem: @escaping ([String]) -> String?) {
+    (self.pattern, self.findProblem) = (pattern, findProblem)
   }
 
-  static func equal(_ told: String, _ right: Int, _ what: String) -> String? {
-    Int(told) == right ? nil : "\(what) is \(right)"
+  static func mismatch(_ stated: String, _ expected: Int, _ quantity: String) -> String? {
+    Int(stated) == expected ? nil : "\(quantity) is \(expected)"
   }
 }
 
 /// A cache of compiled regular expressions, because compiling one takes longer than matching it.
-private final class Patterns {
-  private var known: [String: Regex<AnyRegexOutput>] = [:]
+private final class RegexCache {
+  private var compiled: [String: Regex<AnyRegexOutput>] = [:]
 
   /// - Precondition: The pattern is a regular expression.
   subscript(pattern: String) -> Regex<AnyRegexOutput> {
-    if let regex = known[pattern] { return regex }
+    if let regex = compiled[pattern] { return regex }
     guard let regex = try? Regex(pattern) else { preconditionFailure("no pattern: \(pattern)") }
-    known[pattern] = regex
+    compiled[pattern] = regex
     return regex
   }
 }
 
 /// The checks for the numbers in the sentence that describes a message's arrival.
 private struct ArrivalOracle {
-  let claims: [PhraseCheck]
+  let checks: [PhraseCheck]
 
-  init(_ message: Message, at own: Replica, _ settings: Settings) {
+  init(_ message: Message, at receiver: Replica, _ settings: Settings) {
     let f = (settings.cluster.replicaCount - 1) / 3
     let sender: ReplicaID? = if case .replica(let id) = message.author { id } else { nil }
-    let slot = message.sequence.flatMap { own.log[$0] }
+    let slot = message.sequence.flatMap { receiver.log[$0] }
     let digest = slot?.prePrepare?.digest
     func votes(_ kind: String) -> Int {
       var voters: Set<ReplicaID> = []
@@ -125,48 +126,50 @@ private struct ArrivalOracle {
       case "COMMITs":
         voters = Set((slot?.commits ?? []).filter { $0.digest == digest }.map(\.replica))
       default:
-        guard case .checkpoint(let new) = message else { return -1 }
+        guard case .checkpoint(let checkpoint) = message else { return -1 }
         voters = Set(
-          own.checkpoints.filter { $0.sequence == new.sequence && $0.digest == new.digest }
-            .map(\.replica))
+          receiver.checkpoints.filter {
+            $0.sequence == checkpoint.sequence && $0.digest == checkpoint.digest
+          }
+          .map(\.replica))
       }
       if let sender { voters.insert(sender) }
       return voters.count
     }
-    let needs = ["PREPAREs": 2 * f, "COMMITs": 2 * f + 1, "CHECKPOINTs": 2 * f + 1]
-    claims = [
+    let thresholds = ["PREPAREs": 2 * f, "COMMITs": 2 * f + 1, "CHECKPOINTs": 2 * f + 1]
+    checks = [
       PhraseCheck(
         #"(\d+) of (\d+) matching (PREPAREs|COMMITs|CHECKPOINTs)[^(]*\((?:2f \+ 1|2f) needed"#
       ) {
-        PhraseCheck.equal($0[0], votes($0[2]), "the number of its \($0[2])")
-          ?? PhraseCheck.equal($0[1], needs[$0[2]] ?? 0, "what it takes")
+        PhraseCheck.mismatch($0[0], votes($0[2]), "the number of its \($0[2])")
+          ?? PhraseCheck.mismatch($0[1], thresholds[$0[2]] ?? 0, "what it takes")
       },
       PhraseCheck(
         #"(\d+) matching (PREPAREs|COMMITs|CHECKPOINTs)[^(]*\((?:2f \+ 1|2f) = (\d+) needed"#
       ) {
-        PhraseCheck.equal($0[0], votes($0[1]), "the number of its \($0[1])")
-          ?? PhraseCheck.equal($0[2], needs[$0[1]] ?? 0, "what it takes")
+        PhraseCheck.mismatch($0[0], votes($0[1]), "the number of its \($0[1])")
+          ?? PhraseCheck.mismatch($0[2], thresholds[$0[1]] ?? 0, "what it takes")
       },
       PhraseCheck(#"(\d+) of (\d+) VIEW-CHANGEs for view (\d+)[^(]*\(2f \+ 1 needed"#) { words in
         var senders = Set(
-          own.viewChanges.filter { "\($0.view.number)" == words[2] }.map(\.replica))
+          receiver.viewChanges.filter { "\($0.view.number)" == words[2] }.map(\.replica))
         if let sender { senders.insert(sender) }
-        return PhraseCheck.equal(words[0], senders.count, "the number of VIEW-CHANGEs")
-          ?? PhraseCheck.equal(words[1], 2 * f + 1, "what it takes")
+        return PhraseCheck.mismatch(words[0], senders.count, "the number of VIEW-CHANGEs")
+          ?? PhraseCheck.mismatch(words[1], 2 * f + 1, "what it takes")
       },
       PhraseCheck(#"seq (-?\d+) is above the high watermark \(H = (\d+)\)"#) {
-        PhraseCheck.equal($0[0], message.sequence?.number ?? -1, "n")
-          ?? PhraseCheck.equal($0[1], own.low.number + settings.logSize, "h + L")
+        PhraseCheck.mismatch($0[0], message.sequence?.number ?? -1, "n")
+          ?? PhraseCheck.mismatch($0[1], receiver.low.number + settings.logSize, "h + L")
           ?? ((Int($0[0]) ?? 0) > (Int($0[1]) ?? 0) ? nil : "it is not above")
       },
       PhraseCheck(#"seq (-?\d+) is not above the low watermark \(h = (\d+)\)"#) {
-        PhraseCheck.equal($0[0], message.sequence?.number ?? -1, "n")
-          ?? PhraseCheck.equal($0[1], own.stable.sequence.number, "the stable checkpoint")
+        PhraseCheck.mismatch($0[0], message.sequence?.number ?? -1, "n")
+          ?? PhraseCheck.mismatch($0[1], receiver.stable.sequence.number, "the stable checkpoint")
           ?? ((Int($0[0]) ?? 0) <= (Int($0[1]) ?? 0) ? nil : "it is above")
       },
       PhraseCheck(#"the receiver is (?:already|still) in view (\d+), not view (-?\d+)"#) {
-        PhraseCheck.equal($0[1], message.view?.number ?? -1, "the view of the message")
-          ?? PhraseCheck.equal($0[0], own.view.number, "its own view")
+        PhraseCheck.mismatch($0[1], message.view?.number ?? -1, "the view of the message")
+          ?? PhraseCheck.mismatch($0[0], receiver.view.number, "its own view")
       },
     ]
   }
@@ -174,7 +177,7 @@ private struct ArrivalOracle {
 
 /// The checks for the numbers in sentences that describe the simulation's current state.
 private struct StateOracle {
-  let claims: [PhraseCheck]
+  let checks: [PhraseCheck]
 
   init(_ world: World) {
     let f = (world.cluster.replicaCount - 1) / 3
@@ -182,8 +185,8 @@ private struct StateOracle {
       world.replicas.first { $0.id.description == name } ?? world.replicas[0]
     }
     func votes(_ name: String, _ kind: String, _ n: Int) -> Int {
-      let own = replica(name)
-      let slot = own.log[SequenceNumber(n)]
+      let receiver = replica(name)
+      let slot = receiver.log[SequenceNumber(n)]
       let digest = slot?.prePrepare?.digest
       switch kind {
       case "PREPARE":
@@ -191,73 +194,77 @@ private struct StateOracle {
       case "COMMIT":
         return Set(slot?.commits.filter { $0.digest == digest }.map(\.replica) ?? []).count
       default:
-        let mine = own.checkpoints.first { $0.replica == own.id && $0.sequence.number == n }
+        let ownCheckpoint = receiver.checkpoints.first {
+          $0.replica == receiver.id && $0.sequence.number == n
+        }
         return Set(
-          own.checkpoints.filter { $0.sequence.number == n && $0.digest == mine?.digest }
-            .map(\.replica)
+          receiver.checkpoints.filter {
+            $0.sequence.number == n && $0.digest == ownCheckpoint?.digest
+          }
+          .map(\.replica)
         ).count
       }
     }
     /// The most COMMITs that any replica could collect for a new request, under any primary, given
     /// the current link faults.
-    var mostCommits: Int {
-      let down = world.linkFaults.filter {
+    var maxCommits: Int {
+      let blockedLinks = world.linkFaults.filter {
         $0.state.isCut || $0.state.isHeld || $0.state.lossPercent == 100
       }
-      let all = world.cluster.replicas.filter { !world.isCrashed($0) }
-      func gets(_ to: ReplicaID, from: ReplicaID) -> Bool {
-        from == to || !down.contains { $0.from == .replica(from) && $0.to == .replica(to) }
+      let running = world.cluster.replicas.filter { !world.isCrashed($0) }
+      func canReceive(_ to: ReplicaID, from: ReplicaID) -> Bool {
+        from == to || !blockedLinks.contains { $0.from == .replica(from) && $0.to == .replica(to) }
       }
-      return all.flatMap { leader in
-        let backups = all.filter { $0 != leader && gets($0, from: leader) }
-        let committers = (backups + [leader]).filter { own in
-          backups.count { gets(own, from: $0) } >= 2 * f
+      return running.flatMap { leader in
+        let backups = running.filter { $0 != leader && canReceive($0, from: leader) }
+        let committers = (backups + [leader]).filter { receiver in
+          backups.count { canReceive(receiver, from: $0) } >= 2 * f
         }
-        return all.map { own in committers.count { gets(own, from: $0) } }
+        return running.map { receiver in committers.count { canReceive(receiver, from: $0) } }
       }.max() ?? 0
     }
-    claims = [
+    checks = [
       PhraseCheck(#"(R\d+) has (\d+) of (\d+) required (PREPARE|COMMIT|CHECKPOINT)s for seq (\d+)"#)
       {
-        PhraseCheck.equal($0[1], votes($0[0], $0[3], Int($0[4]) ?? 0), "the number of \($0[3])s")
-          ?? PhraseCheck.equal($0[2], $0[3] == "PREPARE" ? 2 * f : 2 * f + 1, "what it takes")
+        PhraseCheck.mismatch($0[1], votes($0[0], $0[3], Int($0[4]) ?? 0), "the number of \($0[3])s")
+          ?? PhraseCheck.mismatch($0[2], $0[3] == "PREPARE" ? 2 * f : 2 * f + 1, "what it takes")
       },
       PhraseCheck(#"(R\d+), the primary of view (\d+), has (\d+) of (\d+) required VIEW-CHANGEs"#) {
         words in
-        let held = replica(words[0]).viewChanges.filter { "\($0.view.number)" == words[1] }
-        return PhraseCheck.equal(
-          words[2], Set(held.map(\.replica)).count, "the number of VIEW-CHANGEs")
-          ?? PhraseCheck.equal(words[3], 2 * f + 1, "what it takes")
+        let viewChanges = replica(words[0]).viewChanges.filter { "\($0.view.number)" == words[1] }
+        return PhraseCheck.mismatch(
+          words[2], Set(viewChanges.map(\.replica)).count, "the number of VIEW-CHANGEs")
+          ?? PhraseCheck.mismatch(words[3], 2 * f + 1, "what it takes")
       },
       PhraseCheck(#"(\d+) of (\d+) required replicas (?:is|are) active in view (\d+)"#) { words in
-        let those = world.replicas.filter {
+        let activeReplicas = world.replicas.filter {
           $0.isActive && "\($0.view.number)" == words[2] && !world.isCrashed($0.id)
         }
-        return PhraseCheck.equal(words[0], those.count, "how many work there")
-          ?? PhraseCheck.equal(words[1], 2 * f + 1, "what it takes")
+        return PhraseCheck.mismatch(words[0], activeReplicas.count, "how many work there")
+          ?? PhraseCheck.mismatch(words[1], 2 * f + 1, "what it takes")
       },
       PhraseCheck(#"seq (\d+) is above (R\d+)'s high watermark \(H = (\d+)\)"#) {
-        PhraseCheck.equal(
+        PhraseCheck.mismatch(
           $0[2], replica($0[1]).stable.sequence.number + world.settings.logSize, "h + L")
           ?? ((Int($0[0]) ?? 0) > (Int($0[2]) ?? 0) ? nil : "it is not above")
       },
       PhraseCheck(#"(R\d+) cannot propose .* its window \(W = (\d+)\) ends at seq (\d+)"#) {
         let window = world.settings.assignAhead
-        return PhraseCheck.equal($0[1], window, "W")
-          ?? PhraseCheck.equal($0[2], replica($0[0]).lastExecuted.number + window, "its end")
+        return PhraseCheck.mismatch($0[1], window, "W")
+          ?? PhraseCheck.mismatch($0[2], replica($0[0]).lastExecuted.number + window, "its end")
       },
       PhraseCheck("the link faults prevent any new request from committing") { _ in
         // Skip this check if any link fault applies only to one message type.
-        let isWhole = world.networkFaults.allSatisfy { fault in
+        let affectsAllMessages = world.networkFaults.allSatisfy { fault in
           !Message.Kind.allCases.contains { fault.command.text.contains($0.rawValue) }
         }
-        return isWhole && mostCommits > 2 * f ? "it gets \(mostCommits) COMMITs" : nil
+        return affectsAllMessages && maxCommits > 2 * f ? "it gets \(maxCommits) COMMITs" : nil
       },
       PhraseCheck(#"(R\d+) has crashed"#) { world.isCrashed(replica($0[0]).id) ? nil : "it runs" },
       PhraseCheck(
         #"(R\d+) has discarded seq (\d+), so R\d+ needs the state of \1's stable checkpoint at seq (\d+)"#
       ) {
-        PhraseCheck.equal($0[2], replica($0[0]).stable.sequence.number, "its stable checkpoint")
+        PhraseCheck.mismatch($0[2], replica($0[0]).stable.sequence.number, "its stable checkpoint")
           ?? ((Int($0[1]) ?? 0) <= (Int($0[2]) ?? 0) ? nil : "that does not cover it")
       },
       PhraseCheck(#"(R\d+)'s view-change timer is not running"#) { words in

@@ -11,7 +11,7 @@ import Testing
 /// Checks the prediction in the "Waiting for" line against the events that actually follow,
 /// independently of the state that the forecast measures.
 @Suite struct `The event predicted by the "Waiting for" line` {
-  private func worlds(_ kind: Int, seed: UInt64) -> World {
+  private func makeWorld(_ kind: Int, seed: UInt64) -> World {
     guard kind == 3 else { return FaultyCluster.allCases[kind].world(seed: seed) }
     var walk = RandomWalk(seed: seed)
     walk.injectFaults(rounds: Int(seed % 60))
@@ -20,37 +20,41 @@ import Testing
 
   @Test(arguments: 0..<4)
   func `the "Waiting for" line names the first event that makes progress`(kind: Int) throws {
-    var (named, unnamed) = (0, 0)
+    var (withPrediction, withoutPrediction) = (0, 0)
     for seed in Seeds.part(0, of: 1, outOf: 80) {
-      var world = worlds(kind, seed: seed)
+      var world = makeWorld(kind, seed: seed)
       for round in 0..<8 {
         if round == 4 { _ = try? world.perform(.heal(nil)) }
         _ = try? world.perform(.run(.milliseconds(70 * round)))
         let narrator = Narrator(world)
         guard let waiting = narrator.waitingRequests.first,
           world.twinProgress(with: waiting.request).isEmpty,
-          let line = narrator.awaited.first(where: { !$0.contains(". Also for ") })
+          let line = narrator.awaitedDescriptions.first(where: { !$0.contains(". Also for ") })
         else { continue }
         let subject = narrator.wait(of: waiting).subject
-        let first = try firstAdvance(of: subject, in: world).map { words(for: $0, in: world) }
+        let expectedEnding = try firstAdvance(of: subject, in: world).map {
+          lineEnding(for: $0, in: world)
+        }
         if line.contains(/(reaches \w+|times out|retries|is idle|keys|is sent) at [\d.]+ s$/) {
-          named += 1
-          if first.map(line.hasSuffix) != true {
-            fail("\(line), but the first is \(first ?? "none") (\(subject))", seed)
+          withPrediction += 1
+          if expectedEnding.map(line.hasSuffix) != true {
+            fail("\(line), but the first is \(expectedEnding ?? "none") (\(subject))", seed)
           }
         } else {
-          unnamed += 1
+          withoutPrediction += 1
           // If the wait cannot complete, the line gives the cause instead of an event.
-          if let first, !line.contains("blocked by"), !line.contains("too few") {
-            fail("\(line), but \(first) (\(subject))", seed)
+          if let expectedEnding, !line.contains("blocked by"), !line.contains("too few") {
+            fail("\(line), but \(expectedEnding) (\(subject))", seed)
           }
         }
       }
     }
-    #expect((named > 100 && unnamed > 0) || Seeds.chosen != nil, "\(named), \(unnamed)")
+    #expect(
+      (withPrediction > 100 && withoutPrediction > 0) || Seeds.fromEnvironment != nil,
+      "\(withPrediction), \(withoutPrediction)")
   }
 
-  private func words(for event: PendingEvent, in world: World) -> String {
+  private func lineEnding(for event: PendingEvent, in world: World) -> String {
     let time = event.due.map { "\($0.rounded) s" } ?? ""
     switch event {
     case .delivery(let copy):
@@ -108,28 +112,30 @@ import Testing
   private func counts(
     _ message: Message, _ result: RuleResult, towards subject: Awaited, from before: World
   ) -> Bool {
-    let isTaken = result.verdict != .refused && result.verdict != .nothingNew
+    let isAcceptedOrKept = result.verdict != .refused && result.verdict != .nothingNew
     switch (subject, message) {
     case (.votes(.checkpoint, let n, _, let id), .checkpoint(let vote)):
-      return isTaken && vote.sequence == n
+      return isAcceptedOrKept && vote.sequence == n
         && before.pbft(id)?.ownCheckpoints.contains { $0.digest == vote.digest } == true
     case (.votes(.prepareOk, let n, _, let id), .benign(let vote)):
       // A PREPARE-OK also acknowledges all lower sequence numbers.
-      return message.kind == .prepareOk && isTaken && message.sequence ?? .zero >= n
+      return message.kind == .prepareOk && isAcceptedOrKept && message.sequence ?? .zero >= n
         && before.viewstamped(id)?.acknowledged[vote.replica.index] ?? n < n
     case (.votes(.accepted, let n, _, let id), .benign(let vote)):
-      return message.kind == .accepted && isTaken && message.sequence == n
+      return message.kind == .accepted && isAcceptedOrKept && message.sequence == n
         && before.paxos(id)?.votes(for: n)?.contains(vote.replica) == false
     case (.votes(let kind, let n, _, _), _):
       return message.kind == kind && message.sequence == n && result.verdict == .accepted
-    case (.decisions(let n, _), .decided(let decided)): return isTaken && decided.sequence == n
+    case (.decisions(let n, _), .decided(let decided)):
+      return isAcceptedOrKept && decided.sequence == n
     case (.request(let name, _, _), .request(let request)):
       return RequestName(request) == name && result.verdict != .refused
     case (.replies(let name), .reply(let reply)):
       let client = before.clients[name.client.index]
-      let most =
+      let largestGroupSize =
         client.replies.map { client.group(of: $0, among: client.replies).replies.count }.max() ?? 0
-      return reply.timestamp == name.timestamp && isTaken && result.values[.have] ?? 0 > most
+      return reply.timestamp == name.timestamp && isAcceptedOrKept
+        && result.values[.have] ?? 0 > largestGroupSize
     case (.primaryOrTimeout(_, let view), .prePrepare(let proposal, _)):
       return result.verdict == .accepted && proposal.view == view
     case (.viewChanges(let view, let id, _), .viewChange(let change)):
@@ -137,21 +143,23 @@ import Testing
       let wasCounted = before.pbft(id)?.viewChanges.contains {
         $0.replica == change.replica && $0.view >= view
       }
-      return isTaken && wasCounted == false
+      return isAcceptedOrKept && wasCounted == false
         && (isPrimary ? change.view == view : change.view >= view)
     case (.viewChanges(let view, let id, _), .benign(let report)) where report.view == view:
-      let held =
-        before.viewstamped(id)?.offers.map(\.replica) ?? before.paxos(id)?.promises.map(\.replica)
-      let senders = before.viewStatus(of: id)?.view == view ? held ?? [] : []
+      let receivedFrom =
+        before.viewstamped(id)?.doViewChanges.map(\.replica)
+        ?? before.paxos(id)?.promises.map(\.replica)
+      let senders = before.viewStatus(of: id)?.view == view ? receivedFrom ?? [] : []
       // With enough START-VIEW-CHANGEs, the new primary counts its own log.
       if message.kind == .startViewChange {
         return result.rule == .twoExchanges && result.verdict == .accepted && !senders.contains(id)
       }
-      return [.doViewChange, .promise].contains(message.kind) && isTaken
+      return [.doViewChange, .promise].contains(message.kind) && isAcceptedOrKept
         && !senders.contains(report.replica)
     case (.acknowledgements(let view, let author, _), .viewChangeAck(let ack)):
-      return isTaken && ack.view == view && (author == nil || author == ack.subject)
-    case (.newView(let view, _), .newView(let newView)): return isTaken && newView.view == view
+      return isAcceptedOrKept && ack.view == view && (author == nil || author == ack.subject)
+    case (.newView(let view, _), .newView(let newView)):
+      return isAcceptedOrKept && newView.view == view
     default: return false
     }
   }
@@ -169,8 +177,8 @@ import Testing
       (.milestone(_, let n, _), .executedBatch(let reached, _)),
       (.milestone(_, let n, _), .transferred(let reached, _)):
       reached >= n
-    case (.milestone(let wanted, let n, _), .phase(let phase, _, let reached, _, _)):
-      reached == n && phase.word == wanted.word
+    case (.milestone(let milestone, let n, _), .phase(let phase, _, let reached, _, _)):
+      reached == n && phase.word == milestone.name
     case (.proposal(let n, _, _), .phase(_, _, let reached, _, _)): reached == n
     case (.replies(let name), .accepted(let timestamp, _, _)),
       (.result(let name), .accepted(let timestamp, _, _)):

@@ -4,27 +4,28 @@ import Testing
 
 @Suite struct `A Byzantine backup (§4.1, §4.2, §4.3)` {
   @Test(arguments: ["digest", "view", "number"])
-  func `votes with a wrong digest, view or sequence number are not counted`(part: String) throws {
+  func `votes with a wrong digest, view or sequence number are not counted`(field: String) throws {
     var testCluster = TestCluster()
-    try testCluster.misbehave(r3, .wrongVotes, .word(part))
+    try testCluster.misbehave(r3, .wrongVotes, .word(field))
     try testCluster.request(alice, "a")
     try testCluster.run(600)
     for other in [r0, r1, r2] {
       let verdicts = testCluster.verdicts(other, on: .prepare, from: r3)
-      switch part {
+      switch field {
       case "digest": #expect(verdicts == ["kept vote-for-other-digest"])
       case "view": #expect(verdicts == ["kept higher-view-kept"])
       default: #expect(verdicts == ["kept vote-before-proposal"])
       }
       // The PREPAREs of R1 and R2 and the COMMITs of R0, R1 and R2 count. R3's votes do not.
-      #expect(testCluster.tally(other, .prepared) == 2)
-      #expect(testCluster.tally(other, .committed) == 3)
+      #expect(testCluster.voteCount(other, .prepared) == 2)
+      #expect(testCluster.voteCount(other, .committed) == 3)
       #expect(testCluster.executed(by: other) == ["1:alice/1"])
       let slot = testCluster.replica(other).log[n1]
       #expect(slot?.matchingCommits() == 3)
     }
     #expect(testCluster.answers(to: alice).count == 1)
-    #expect(testCluster.entered(1).isEmpty && testCluster.world.violations.isEmpty)
+    #expect(
+      testCluster.replicas(thatEnteredView: 1).isEmpty && testCluster.world.violations.isEmpty)
   }
 
   @Test func `a repeated vote counts only once`() throws {
@@ -35,7 +36,7 @@ import Testing
     try testCluster.perform(.crash(r1))
     try testCluster.request(alice, "a")
     try testCluster.run(600)
-    #expect(testCluster.dismissals(.oneVote, by: r0) == 4)
+    #expect(testCluster.discardCount(.oneVote, by: r0) == 4)
     #expect(testCluster.replica(r0).log[n1]?.prepares.count == 1)
     #expect(testCluster.phase(r0) == "pre-prepared alice/1")
     try testCluster.perform(.restart(r1))
@@ -82,7 +83,7 @@ import Testing
       #expect(testCluster.replica(other).view == v0 && testCluster.replica(other).isActive)
     }
     #expect(testCluster.answers(to: alice).count == 8)
-    #expect(testCluster.held(.join).isEmpty)
+    #expect(testCluster.replicas(thatTriggered: .join).isEmpty)
   }
 
   @Test func `replicas join the smallest view that f + 1 VIEW-CHANGEs ask for`() throws {
@@ -92,9 +93,9 @@ import Testing
     try testCluster.fire(r2)
     try testCluster.run(1_000)
     // Two replicas (f + 1) ask for views above 0, so R0 and R1 join the smaller of those views.
-    #expect(Set(testCluster.held(.join)).subtracting([r3]) == [r0, r1])
+    #expect(Set(testCluster.replicas(thatTriggered: .join)).subtracting([r3]) == [r0, r1])
     for other in [r0, r1, r2] { #expect(testCluster.replica(other).view == View(1)) }
-    #expect(testCluster.askedFor(9).isEmpty)
+    #expect(testCluster.replicas(thatAskedForView: 9).isEmpty)
     try testCluster.request(alice, "a")
     try testCluster.run(until: .accepted(alice))
     #expect([r0, r1, r2].allSatisfy { testCluster.replica($0).view == View(1) })
@@ -108,7 +109,7 @@ import Testing
     try testCluster.run(600)
     for other in [r0, r1, r2] {
       // R3 forged one PREPARE and one COMMIT in R2's name.
-      #expect(testCluster.dismissals(.authentic, by: other) == 2)
+      #expect(testCluster.discardCount(.authentic, by: other) == 2)
       #expect(testCluster.executed(by: other) == ["1:alice/1"])
       #expect(testCluster.replica(other).view == v0)
     }

@@ -42,7 +42,7 @@ import Testing
     #expect(testCluster.replica(r2).lastExecuted == testCluster.replica(r2).high)
     try testCluster.request(carol, "c")
     try testCluster.run(200)
-    #expect(testCluster.dismissals(.withinWatermarks, by: r2) >= 1)
+    #expect(testCluster.discardCount(.withinWatermarks, by: r2) >= 1)
     #expect(testCluster.executed(by: r2).count == 4)
 
     // R2 receives the stable checkpoint's certificate in the next answer to its STATUS message.
@@ -55,7 +55,9 @@ import Testing
   /// Returns a cluster in which R2 has missed sequence numbers 1 to 6 and needs a state transfer.
   ///
   /// Unless `faultVariant` is nil, `byzantine` offers bogus state.
-  private func leftBehind(_ lie: String?, at liar: ReplicaID) throws -> TestCluster {
+  private func clusterWithLaggingR2(_ faultVariant: String?, at byzantine: ReplicaID) throws
+    -> TestCluster
+  {
     var testCluster = TestCluster(clientTimeout: .seconds(100))
     try testCluster.isolate(r2)
     for round in 0..<3 {
@@ -63,7 +65,7 @@ import Testing
       try testCluster.request(bob, "b\(round)")
       try testCluster.run(800)
     }
-    if let lie { try testCluster.misbehave(liar, .bogusState, .word(lie)) }
+    if let faultVariant { try testCluster.misbehave(byzantine, .bogusState, .word(faultVariant)) }
     try testCluster.heal()
     try testCluster.request(alice, "z")
     try testCluster.request(bob, "z")
@@ -72,21 +74,23 @@ import Testing
 
   @Test func `bogus state fails the digest check, and another replica is asked`() throws {
     // Use a fault-free run to find the replica that R2 asks first.
-    var honest = try leftBehind(nil, at: r0)
+    var honest = try clusterWithLaggingR2(nil, at: r0)
     try honest.run(until: .executed(8, by: r2))
-    let asked = try #require(honest.asked(by: r2).first)
+    let firstSource = try #require(honest.stateTransferSources(of: r2).first)
 
-    var testCluster = try leftBehind("data", at: asked)
+    var testCluster = try clusterWithLaggingR2("data", at: firstSource)
     try testCluster.run(until: .executed(8, by: r2))
-    #expect(testCluster.asked(by: r2).count >= 2)
-    #expect(testCluster.asked(by: r2).first == asked)
-    #expect(testCluster.verdicts(r2, on: .data, from: asked) == ["refused data-digest"])
+    #expect(testCluster.stateTransferSources(of: r2).count >= 2)
+    #expect(testCluster.stateTransferSources(of: r2).first == firstSource)
+    #expect(testCluster.verdicts(r2, on: .data, from: firstSource) == ["refused data-digest"])
     #expect(testCluster.replica(r2).state.store == testCluster.replica(r1).state.store)
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `a single CHECKPOINT for a bogus state does not cause that state to be fetched`() throws {
-    var testCluster = try leftBehind("checkpoint", at: r3)
+  @Test func `a single CHECKPOINT for a bogus state does not cause that state to be fetched`()
+    throws
+  {
+    var testCluster = try clusterWithLaggingR2("checkpoint", at: r3)
     try testCluster.run(until: .executed(8, by: r2))
     #expect(testCluster.replica(r2).state.store["x"] != "BOGUS")
     #expect(testCluster.replica(r2).state.store == testCluster.replica(r1).state.store)

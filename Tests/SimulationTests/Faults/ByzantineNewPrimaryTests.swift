@@ -6,7 +6,7 @@ import Testing
   /// Returns a cluster that is changing to view 1, whose primary R1 has the given fault.
   ///
   /// Alice's request is prepared everywhere but executed only at R3.
-  private func viewChange(
+  private func clusterInViewChange(
     _ kind: FaultKind, _ parameter: FaultSpecification.Parameter? = nil, to: [ReplicaID]? = nil
   ) throws -> TestCluster {
     var testCluster = TestCluster(clientTimeout: .seconds(10))
@@ -24,18 +24,20 @@ import Testing
     return testCluster
   }
 
-  @Test func `a NEW-VIEW that omits a prepared request is rejected, and view 2 re-proposes it`() throws {
-    var testCluster = try viewChange(.omitInNewView)
+  @Test func `a NEW-VIEW that omits a prepared request is rejected, and view 2 re-proposes it`()
+    throws
+  {
+    var testCluster = try clusterInViewChange(.omitInNewView)
     try testCluster.run(1_000)
     for backup in [r0, r2, r3] {
-      #expect(testCluster.dismissals(.newViewComputed, by: backup) >= 1)
-      #expect(!testCluster.entered(1).contains(backup))
+      #expect(testCluster.discardCount(.newViewComputed, by: backup) >= 1)
+      #expect(!testCluster.replicas(thatEnteredView: 1).contains(backup))
     }
     try testCluster.run(until: .executed(1))
     // The test forced three timeouts, and the rejected NEW-VIEW causes at least one more.
-    #expect(testCluster.held(.timeout).count > 3)
-    #expect(testCluster.selections(of: 2).count == 1)
-    #expect(testCluster.selections(of: 2).first?.first?.hasPrefix("1:alice/1 v0") == true)
+    #expect(testCluster.replicas(thatTriggered: .timeout).count > 3)
+    #expect(testCluster.reproposals(inView: 2).count == 1)
+    #expect(testCluster.reproposals(inView: 2).first?.first?.hasPrefix("1:alice/1 v0") == true)
     for replica in [r0, r2] { #expect(testCluster.executed(by: replica) == ["1:alice/1"]) }
     #expect(testCluster.executed(by: r3) == ["1:alice/1"])
     #expect(testCluster.world.violations.isEmpty)
@@ -43,34 +45,34 @@ import Testing
 
   @Test(arguments: ["few", "twice", "other"])
   func `a NEW-VIEW without a valid quorum of VIEW-CHANGEs is rejected`(flaw: String) throws {
-    var testCluster = try viewChange(.thinNewView, .word(flaw))
+    var testCluster = try clusterInViewChange(.thinNewView, .word(flaw))
     try testCluster.run(1_000)
     for backup in [r0, r2, r3] {
-      #expect(testCluster.dismissals(.newViewQuorum, by: backup) >= 1)
-      #expect(!testCluster.entered(1).contains(backup))
+      #expect(testCluster.discardCount(.newViewQuorum, by: backup) >= 1)
+      #expect(!testCluster.replicas(thatEnteredView: 1).contains(backup))
     }
     try testCluster.run(until: .executed(1))
-    #expect(testCluster.selections(of: 2).first?.first?.hasPrefix("1:alice/1 v0") == true)
+    #expect(testCluster.reproposals(inView: 2).first?.first?.hasPrefix("1:alice/1 v0") == true)
     #expect(testCluster.world.violations.isEmpty)
   }
 
   @Test func `a withheld NEW-VIEW leads to view 2 with a doubled timeout`() throws {
-    var testCluster = try viewChange(.withhold, .message(.newView))
+    var testCluster = try clusterInViewChange(.withhold, .message(.newView))
     try testCluster.run(1_000)
-    #expect(testCluster.entered(1) == [r1])
+    #expect(testCluster.replicas(thatEnteredView: 1) == [r1])
     try testCluster.run(until: .executed(1))
     let backOffs = testCluster.traceEvents.compactMap {
-      if case .observed(_, .held(let finding)) = $0.kind, finding.rule == .backOff,
-        finding.verdict == .accepted
+      if case .observed(_, .held(let result)) = $0.kind, result.rule == .backOff,
+        result.verdict == .accepted
       {
-        finding.values[.duration]
+        result.values[.duration]
       } else {
         nil
       }
     }
     #expect(backOffs.first == 4_000_000)
-    #expect(Set(testCluster.entered(2)).isSuperset(of: [r0, r2, r3]))
-    #expect(testCluster.selections(of: 2).first?.first?.hasPrefix("1:alice/1 v0") == true)
+    #expect(Set(testCluster.replicas(thatEnteredView: 2)).isSuperset(of: [r0, r2, r3]))
+    #expect(testCluster.reproposals(inView: 2).first?.first?.hasPrefix("1:alice/1 v0") == true)
     #expect(testCluster.world.violations.isEmpty)
   }
 
@@ -89,24 +91,24 @@ import Testing
   }
 
   @Test func `a backup forwards the NEW-VIEW to replicas that the primary left out`() throws {
-    var testCluster = try viewChange(.withhold, .message(.newView), to: [r0, r3])
+    var testCluster = try clusterInViewChange(.withhold, .message(.newView), to: [r0, r3])
     try testCluster.run(500)
-    #expect(testCluster.entered(1).filter { $0 != r1 } == [r2])
+    #expect(testCluster.replicas(thatEnteredView: 1).filter { $0 != r1 } == [r2])
     // The NEW-VIEW is signed by R1, so R2 can forward it in answer to the other replicas' STATUS
     // messages.
     try testCluster.run(until: .and(.executed(1), .accepted(alice)))
-    #expect(Set(testCluster.entered(1)) == [r0, r1, r2, r3])
-    #expect(testCluster.held(.timeout).filter { $0 == r0 }.count == 1)
+    #expect(Set(testCluster.replicas(thatEnteredView: 1)) == [r0, r1, r2, r3])
+    #expect(testCluster.replicas(thatTriggered: .timeout).filter { $0 == r0 }.count == 1)
     #expect(testCluster.verdicts(r0, on: .newView, from: r2).first == "accepted new-view-computed")
     #expect(testCluster.world.violations.isEmpty)
   }
 
   @Test func `a backup that is alone in view 1 follows f + 1 VIEW-CHANGEs into view 2`() throws {
-    var testCluster = try viewChange(.withhold, .message(.newView), to: [r0, r3])
+    var testCluster = try clusterInViewChange(.withhold, .message(.newView), to: [r0, r3])
     try testCluster.run(190)
     try testCluster.perform(.cut(LinkPattern(from: .replica(r2), to: nil)))
     try testCluster.run(1_000)
-    #expect(testCluster.entered(1).filter { $0 != r1 } == [r2])
+    #expect(testCluster.replicas(thatEnteredView: 1).filter { $0 != r1 } == [r2])
     #expect(!testCluster.replica(r0).isActive && !testCluster.replica(r3).isActive)
     // R0 and R3 time out shortly before R2 would.
     for replica in [r0, r3] { try testCluster.fire(replica) }
@@ -114,10 +116,10 @@ import Testing
     // R2 is the primary of view 2, so it enters that view once it has VIEW-CHANGEs from R0, R3 and
     // itself.
     try testCluster.run(until: .view(View(2), .replica(r2)))
-    #expect(testCluster.held(.join).contains(r2))
+    #expect(testCluster.replicas(thatTriggered: .join).contains(r2))
     try testCluster.run(until: .executed(1))
-    #expect(Set(testCluster.entered(2)).isSuperset(of: [r0, r2, r3]))
-    #expect(testCluster.selections(of: 2).first?.first?.hasPrefix("1:alice/1") == true)
+    #expect(Set(testCluster.replicas(thatEnteredView: 2)).isSuperset(of: [r0, r2, r3]))
+    #expect(testCluster.reproposals(inView: 2).first?.first?.hasPrefix("1:alice/1") == true)
     #expect(testCluster.world.violations.isEmpty)
   }
 
@@ -125,7 +127,7 @@ import Testing
   ///
   /// Request A is prepared only at R1, so R1's own VIEW-CHANGE decides whether the set O contains
   /// A.
-  private func preparedAtR1(to recipients: [ReplicaID]?) throws -> TestCluster {
+  private func clusterWithTwoNewViews(to recipients: [ReplicaID]?) throws -> TestCluster {
     var testCluster = TestCluster(clientTimeout: .seconds(10))
     try testCluster.request(alice, "a")
     try testCluster.run(125)
@@ -143,11 +145,11 @@ import Testing
   }
 
   @Test func `at most one of two conflicting valid NEW-VIEWs leads to a commit`() throws {
-    var testCluster = try preparedAtR1(to: nil)
+    var testCluster = try clusterWithTwoNewViews(to: nil)
     // Both NEW-VIEWs are valid. R0 and R2 entered view 1 with alice's request re-proposed, and R3
     // without it.
-    #expect(testCluster.selections(of: 1) == [["1:alice/1 v0 R1"], []])
-    #expect(Set(testCluster.entered(1)) == [r0, r1, r2, r3])
+    #expect(testCluster.reproposals(inView: 1) == [["1:alice/1 v0 R1"], []])
+    #expect(Set(testCluster.replicas(thatEnteredView: 1)) == [r0, r1, r2, r3])
     #expect(testCluster.phase(r0, 1, in: 1) == "committed alice/1")
     #expect(testCluster.phase(r3, 1, in: 1) == "empty")
     try testCluster.run(until: .and(.executed(1), .accepted(alice)))
@@ -156,9 +158,11 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `an even split between two NEW-VIEWs delays the commit but preserves agreement`() throws {
-    var testCluster = try preparedAtR1(to: [r2, r3])
-    #expect(testCluster.selections(of: 1).count == 2)
+  @Test func `an even split between two NEW-VIEWs delays the commit but preserves agreement`()
+    throws
+  {
+    var testCluster = try clusterWithTwoNewViews(to: [r2, r3])
+    #expect(testCluster.reproposals(inView: 1).count == 2)
     // Only R0 and R1 have alice's request in view 1, which is not a quorum.
     #expect(
       testCluster.world.correct.allSatisfy {

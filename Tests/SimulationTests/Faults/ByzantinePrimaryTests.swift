@@ -24,11 +24,13 @@ import Testing
     #expect(testCluster.phase(r3) == "pre-prepared bob/1")
 
     try testCluster.run(until: .executed(2))
-    #expect(testCluster.selections(of: 1) == [["1:alice/1 v0 R1 R2"]])
+    #expect(testCluster.reproposals(inView: 1) == [["1:alice/1 v0 R1 R2"]])
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `a PRE-PREPARE with a wrong digest is rejected, and view 1 commits the request`() throws {
+  @Test func `a PRE-PREPARE with a wrong digest is rejected, and view 1 commits the request`()
+    throws
+  {
     var testCluster = TestCluster()
     try testCluster.misbehave(r0, .wrongDigest)
     try testCluster.request(alice, "a")
@@ -40,8 +42,8 @@ import Testing
     }
 
     try testCluster.run(until: .executed(1))
-    #expect(testCluster.held(.timeout).count >= 1)
-    #expect(testCluster.selections(of: 1) == [[]])
+    #expect(testCluster.replicas(thatTriggered: .timeout).count >= 1)
+    #expect(testCluster.reproposals(inView: 1) == [[]])
     #expect(testCluster.phase(r1, 1, in: 1) == "committed alice/1")
     try testCluster.run(until: .accepted(alice))
     #expect(testCluster.world.violations.isEmpty)
@@ -63,7 +65,7 @@ import Testing
     try testCluster.request(bob, "b")
     try testCluster.run(until: .accepted(bob))
     #expect(testCluster.replica(r1).state.store["x"] == "ab")
-    #expect(testCluster.entered(1).isEmpty)
+    #expect(testCluster.replicas(thatEnteredView: 1).isEmpty)
     #expect(testCluster.world.violations.isEmpty)
   }
 
@@ -79,14 +81,16 @@ import Testing
       #expect(testCluster.sent(.prepare, by: backup) == 0)
     }
     try testCluster.run(until: .and(.executed(1), .accepted(alice)))
-    #expect(testCluster.selections(of: 1) == [[]])
+    #expect(testCluster.reproposals(inView: 1) == [[]])
     #expect(testCluster.allAnswers == ["alice/1 a"])
     #expect(
       testCluster.world.correct.allSatisfy { testCluster.replica($0).state.store["x"] == "a" })
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `a PRE-PREPARE for a view in which its sender is not primary is never accepted`() throws {
+  @Test func `a PRE-PREPARE for a view in which its sender is not primary is never accepted`()
+    throws
+  {
     var testCluster = TestCluster()
     try testCluster.misbehave(r0, .wrongView)
     try testCluster.request(alice, "a")
@@ -102,8 +106,8 @@ import Testing
     try testCluster.run(until: .and(.executed(1), .accepted(alice)))
     // Once view 1 starts, the buffered PRE-PREPARE is rejected, because R0 is not that view's
     // primary.
-    for backup in [r2, r3] { #expect(testCluster.dismissals(.fromPrimary, by: backup) >= 1) }
-    #expect(testCluster.selections(of: 1) == [[]])
+    for backup in [r2, r3] { #expect(testCluster.discardCount(.fromPrimary, by: backup) >= 1) }
+    #expect(testCluster.reproposals(inView: 1) == [[]])
     #expect(testCluster.world.violations.isEmpty)
   }
 

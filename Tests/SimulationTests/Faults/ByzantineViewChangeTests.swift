@@ -5,7 +5,7 @@ import Testing
 @Suite struct `A Byzantine replica that falsifies its VIEW-CHANGE (§4.4)` {
   /// Returns a cluster in which alice's request is prepared at every replica but executed only at
   /// R3, whose outgoing links are cut.
-  private func executedAtR3() throws -> TestCluster {
+  private func clusterExecutedOnlyAtR3() throws -> TestCluster {
     var testCluster = TestCluster(clientTimeout: .seconds(100))
     try testCluster.perform(.cut(LinkPattern(from: .replica(r3), to: nil)))
     try testCluster.request(alice, "a")
@@ -20,7 +20,7 @@ import Testing
   }
 
   @Test func `a prepared request survives when one VIEW-CHANGE hides its certificate`() throws {
-    var testCluster = try executedAtR3()
+    var testCluster = try clusterExecutedOnlyAtR3()
     #expect(testCluster.executed(by: r3) == ["1:alice/1"])
     #expect([r0, r1, r2].allSatisfy { testCluster.executed(by: $0).isEmpty })
     try testCluster.misbehave(r2, .hideProofs)
@@ -29,7 +29,7 @@ import Testing
     try testCluster.run(until: .view(View(1), .replica(r0)))
     // R2 sends no prepared certificate, but R0 and R1 each send one for alice's request.
     #expect(testCluster.proofs(of: r2, for: 1) == [])
-    let row = try #require(testCluster.selections(of: 1).first?.first)
+    let row = try #require(testCluster.reproposals(inView: 1).first?.first)
     #expect(row == "1:alice/1 v0 R0 R1")
     try testCluster.run(1_000)
     #expect(testCluster.executed(by: r0) == ["1:alice/1"])
@@ -38,7 +38,7 @@ import Testing
   }
 
   @Test func `a VIEW-CHANGE with a forged prepared certificate is rejected`() throws {
-    var testCluster = try executedAtR3()
+    var testCluster = try clusterExecutedOnlyAtR3()
     try testCluster.misbehave(r2, .inventProofs)
     try testCluster.heal()
     for replica in [r0, r1, r2, r3] { try testCluster.fire(replica) }
@@ -53,7 +53,7 @@ import Testing
     // prepared.
     let newView = try #require(testCluster.replica(r0).newView)
     #expect(newView.viewChanges.map(\.replica).sorted() == [r0, r1, r3])
-    #expect(testCluster.selections(of: 1) == [["1:alice/1 v0 R0 R1 R3"]])
+    #expect(testCluster.reproposals(inView: 1) == [["1:alice/1 v0 R0 R1 R3"]])
     try testCluster.run(1_000)
     #expect(testCluster.executed(by: r0) == ["1:alice/1"])
     #expect(testCluster.world.violations.isEmpty)
@@ -63,7 +63,7 @@ import Testing
   /// VIEW-CHANGE of R2.
   @Test(arguments: [true, false])
   func `a VIEW-CHANGE with a forged checkpoint certificate is rejected`(isForged: Bool) throws {
-    var testCluster = try executedAtR3()
+    var testCluster = try clusterExecutedOnlyAtR3()
     try testCluster.heal()
     try testCluster.fire(r0)
     try testCluster.fire(r1)
@@ -86,7 +86,7 @@ import Testing
         testCluster.verdicts(other, on: .viewChange, from: r2, view: 1) == ["refused stable-proof"])
       #expect(testCluster.replica(other).low == .zero)
     }
-    #expect(testCluster.selections(of: 1) == [["1:alice/1 v0 R0 R1 R3"]])
+    #expect(testCluster.reproposals(inView: 1) == [["1:alice/1 v0 R0 R1 R3"]])
   }
 
   /// The Byzantine replica claims a checkpoint and also serves the state that matches the claimed
@@ -105,9 +105,11 @@ import Testing
     }
   }
 
-  @Test func `when a replica sends two different VIEW-CHANGEs, the one in the NEW-VIEW counts`() throws {
+  @Test func `when a replica sends two different VIEW-CHANGEs, the one in the NEW-VIEW counts`()
+    throws
+  {
     for recipients in [[r1], [r0], [r0, r3]] {
-      var testCluster = try executedAtR3()
+      var testCluster = try clusterExecutedOnlyAtR3()
       // R2 claims to `recipients` that it has prepared nothing. R1 is the primary of view 1.
       try testCluster.misbehave(r2, .twoFaced, to: recipients)
       try testCluster.isolate(r3)
@@ -119,7 +121,7 @@ import Testing
             == ["accepted view-change-counts"])
       }
       let holders = recipients == [r1] ? "R0 R1" : "R0 R1 R2"
-      #expect(testCluster.selections(of: 1) == [["1:alice/1 v0 \(holders)"]])
+      #expect(testCluster.reproposals(inView: 1) == [["1:alice/1 v0 \(holders)"]])
       try testCluster.run(1_000)
       #expect(testCluster.executed(by: r0) == ["1:alice/1"])
       #expect(testCluster.world.violations.isEmpty)

@@ -25,12 +25,15 @@ import Testing
   }
 
   @Test(arguments: [(7, [1]), (7, [6]), (10, [2, 3])])
-  func `f colluding replicas break neither safety nor liveness`(replicas: Int, accomplices: [Int]) throws {
+  func `f colluding replicas break neither safety nor liveness`(replicas: Int, accomplices: [Int])
+    throws
+  {
     let world = try run(replicas, accomplices: accomplices).world
     #expect(world.violations.isEmpty && world.clients.allSatisfy { $0.outstanding == nil })
   }
 
-  @Test func `collusion that starts after the conflicting proposals still breaks agreement`() throws {
+  @Test func `collusion that starts after the conflicting proposals still breaks agreement`() throws
+  {
     var cluster = TestCluster()
     try cluster.perform(.equivocate(r0, Equivocation()))
     try cluster.request(alice, "a")
@@ -42,7 +45,9 @@ import Testing
   }
 
   @Test(arguments: [Command.honest(ReplicaID(1)), .crash(ReplicaID(1))])
-  func `the primary equivocates alone once its accomplice crashes or turns honest`(_ stop: Command) throws {
+  func `the primary equivocates alone once its accomplice crashes or turns honest`(_ stop: Command)
+    throws
+  {
     var cluster = TestCluster()
     try cluster.perform(.equivocate(r0, Equivocation()))
     try cluster.perform(.equivocate(r1, Equivocation(with: r0)))
@@ -62,12 +67,14 @@ import Testing
   @Test func `a replica can collude only with a partner that equivocates independently`() throws {
     var cluster = TestCluster()
     #expect(
-      cluster.world.obstacle(to: .equivocate(r1, Equivocation(with: r0)))?.help
+      cluster.world.validationError(for: .equivocate(r1, Equivocation(with: r0)))?.help
         == "run `equivocate R0` first")
     try cluster.perform(.equivocate(r0, Equivocation()))
     try cluster.perform(.equivocate(r1, Equivocation(with: r0)))
     for (replica, partner) in [(r0, r0), (r2, r1), (r0, r1), (r2, ReplicaID(9))] {
-      #expect(cluster.world.obstacle(to: .equivocate(replica, Equivocation(with: partner))) != nil)
+      #expect(
+        cluster.world.validationError(for: .equivocate(replica, Equivocation(with: partner))) != nil
+      )
     }
   }
 }

@@ -4,50 +4,51 @@ import Testing
 
 /// Tests every fault that can be given to a Viewstamped Replication or Multi-Paxos replica.
 @Suite struct `Byzantine faults in VR and Multi-Paxos` {
-  private static let cases = [ReplicationProtocol.vr, .paxos].flatMap { known in
-    FaultKind.all(in: known).map { (known, $0) }
+  private static let cases = [ReplicationProtocol.vr, .paxos].flatMap { replicationProtocol in
+    FaultKind.all(in: replicationProtocol).map { (replicationProtocol, $0) }
   }
 
   /// Returns the messages that `byzantine` sends with the fault `kind`, or with no fault if `kind`
   /// is nil.
   ///
   /// Unless R0 is the Byzantine replica, it crashes to force a view change.
-  private static func sent(
-    in known: ReplicationProtocol, by liar: ReplicaID, _ kind: FaultKind?
+  private static func sentMessages(
+    in replicationProtocol: ReplicationProtocol, by byzantine: ReplicaID, _ kind: FaultKind?
   ) throws -> [Message] {
     var world = World(
-      Configuration(settings: Settings(of: known), clientCount: 2, scheme: .ideal))
+      Configuration(settings: Settings(of: replicationProtocol), clientCount: 2, scheme: .ideal))
     var sent: [Message] = []
     func perform(_ command: Command) throws {
       for traceEvent in try world.perform(command) {
-        if case .send(_, let message, .replica(liar), _, _) = traceEvent.kind {
+        if case .send(_, let message, .replica(byzantine), _, _) = traceEvent.kind {
           sent.append(message)
         }
       }
     }
     if let kind {
-      #expect(kind.obstacle(for: liar, in: world) == nil)
-      try perform(kind.suggestion(for: liar, in: world))
-      #expect(world.activeFaults(of: liar).map(\.word) == [kind.word])
-      #expect(world.isFaulty(liar))
+      #expect(kind.validationError(for: byzantine, in: world) == nil)
+      try perform(kind.suggestion(for: byzantine, in: world))
+      #expect(world.activeFaults(of: byzantine).map(\.label) == [kind.keyword])
+      #expect(world.isFaulty(byzantine))
     }
     try perform(.request(ClientID(0), .append(key: "x", value: "a")))
     try perform(.run(.seconds(1)))
     try perform(.request(ClientID(1), .append(key: "x", value: "b")))
     try perform(.run(.milliseconds(70)))
-    if liar != ReplicaID(0) { try perform(.crash(ReplicaID(0))) }
+    if byzantine != ReplicaID(0) { try perform(.crash(ReplicaID(0))) }
     try perform(.run(.seconds(10)))
     return sent
   }
 
   @Test(arguments: cases)
   func `every fault changes the messages that a VR or Multi-Paxos replica sends`(
-    known: ReplicationProtocol, kind: FaultKind
+    replicationProtocol: ReplicationProtocol, kind: FaultKind
   ) throws {
     // The manual fault has no effect without user input.
     guard kind != .byHand else { return }
-    let differs = try [0, 1, 2].map(ReplicaID.init).contains { liar in
-      try Self.sent(in: known, by: liar, kind) != Self.sent(in: known, by: liar, nil)
+    let differs = try [0, 1, 2].map(ReplicaID.init).contains { byzantine in
+      try Self.sentMessages(in: replicationProtocol, by: byzantine, kind)
+        != Self.sentMessages(in: replicationProtocol, by: byzantine, nil)
     }
     #expect(differs)
   }

@@ -8,34 +8,38 @@ import Testing
 @Suite struct `Fuzzing VR and Multi-Paxos replicas` {
   @Test(arguments: [ReplicationProtocol.vr, .paxos])
   func `a fuzzed VR or Multi-Paxos replica never traps or executes beyond its log`(
-    known: ReplicationProtocol
+    replicationProtocol: ReplicationProtocol
   ) throws {
     var verdicts: Set<Verdict> = []
     for seed in UInt64(1)...200 {
       var world = World(
-        Configuration(settings: Settings(of: known), seed: seed, clientCount: 2, scheme: .ideal))
+        Configuration(
+          settings: Settings(of: replicationProtocol), seed: seed, clientCount: 2, scheme: .ideal))
       _ = try world.perform(.load(every: .milliseconds(200)))
       _ = try world.perform(.run(.seconds(1)))
       // The fuzzer picks sequence numbers and views that are either close to those of a PBFT
       // cluster or extreme.
       var fuzzer = Fuzzer(TestCluster().world, as: r1, RandomSource(seed))
       for _ in 0..<150 {
-        let message = fuzzer.benign()
+        let message = fuzzer.crashTolerantMessage()
         let victim = Int(seed) % world.nodes.count
         var effects: [Effect] = []
-        let finding = world.nodes[victim].node.receive(
+        let result = world.nodes[victim].node.receive(
           .benign(message), over: .replica(message.replica), into: &effects)
-        verdicts.insert(finding.verdict)
+        verdicts.insert(result.verdict)
         let events: [Event] =
           [TimerName.viewChange, .resend, .idle].map { .timer($0, token: Replica.forcedToken) }
           + [.restart]
         if fuzzer.randomSource.chance(20) {
-          world.nodes[victim].node.step(fuzzer.randomSource.one(of: events), into: &effects)
+          world.nodes[victim].node.step(fuzzer.randomSource.element(of: events), into: &effects)
         }
       }
       for replica in world.machines {
-        let held = world.viewstamped(replica)?.end ?? world.paxos(replica)?.accepted.last?.sequence
-        #expect(world.lastExecuted(of: replica) <= held ?? .zero, "seed \(seed), \(known)")
+        let logEnd =
+          world.viewstamped(replica)?.logEnd ?? world.paxos(replica)?.accepted.last?.sequence
+        #expect(
+          world.lastExecuted(of: replica) <= logEnd ?? .zero, "seed \(seed), \(replicationProtocol)"
+        )
       }
       _ = try world.perform(.run(.seconds(5)))
     }

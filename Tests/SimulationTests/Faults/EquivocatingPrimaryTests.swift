@@ -5,7 +5,9 @@ import Testing
 @Suite struct `A primary that equivocates (§4.2, §4.4)` {
   /// Returns a cluster whose primary R0 proposes alice's request to R1 and R2 and bob's request to
   /// R3, and sends nothing else.
-  private func split(clientTimeout: PBFT.Duration = .seconds(1)) throws -> TestCluster {
+  private func clusterWithSplitProposals(clientTimeout: PBFT.Duration = .seconds(1)) throws
+    -> TestCluster
+  {
     var testCluster = TestCluster(clientTimeout: clientTimeout, clients: 2)
     try testCluster.perform(
       .equivocate(
@@ -19,18 +21,19 @@ import Testing
     return testCluster
   }
 
-  @Test func `the request that two backups prepared executes first, after the view change`() throws {
-    var testCluster = try split()
+  @Test func `the request that two backups prepared executes first, after the view change`() throws
+  {
+    var testCluster = try clusterWithSplitProposals()
     try testCluster.run(400)
 
     #expect(testCluster.phase(r1) == "prepared alice/1")
     #expect(testCluster.phase(r2) == "prepared alice/1")
     #expect(testCluster.phase(r3) == "pre-prepared bob/1")
-    #expect(testCluster.tally(r1, .prepared) == 2)
+    #expect(testCluster.voteCount(r1, .prepared) == 2)
     #expect([r1, r2, r3].allSatisfy { testCluster.executed(by: $0).isEmpty })
 
     try testCluster.run(until: .executed(2))
-    #expect(testCluster.selections(of: 1) == [["1:alice/1 v0 R1 R2"]])
+    #expect(testCluster.reproposals(inView: 1) == [["1:alice/1 v0 R1 R2"]])
     #expect(testCluster.proofs(of: r3, for: 1) == [])
     for replica in [r1, r2, r3] {
       #expect(testCluster.executed(by: replica) == ["1:alice/1", "2:bob/1"])
@@ -42,8 +45,8 @@ import Testing
   }
 
   @Test func `a request executed at only one replica survives the view change`() throws {
-    var testCluster = try split()
-    try testCluster.forge(r0, r1, .commit(v0, n1, name(alice)))
+    var testCluster = try clusterWithSplitProposals()
+    try testCluster.forge(r0, r1, .commit(v0, n1, digestName(alice)))
     try testCluster.perform(
       .forge(
         Forgery(
@@ -56,9 +59,9 @@ import Testing
     #expect(testCluster.answers(to: alice) == ["a from R0 R1"])
 
     try testCluster.run(until: .executed(2))
-    #expect(Set(testCluster.held(.timeout)) == [r2, r3])
-    #expect(testCluster.held(.join).contains(r1))
-    #expect(testCluster.selections(of: 1) == [["1:alice/1 v0 R1 R2"]])
+    #expect(Set(testCluster.replicas(thatTriggered: .timeout)) == [r2, r3])
+    #expect(testCluster.replicas(thatTriggered: .join).contains(r1))
+    #expect(testCluster.reproposals(inView: 1) == [["1:alice/1 v0 R1 R2"]])
     for replica in [r1, r2, r3] {
       // R1 went through the phases a second time and did not run the request again.
       #expect(testCluster.executed(by: replica) == ["1:alice/1", "2:bob/1"])
@@ -67,25 +70,28 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `one backup's VIEW-CHANGE has no effect until the client broadcasts its request`() throws {
+  @Test func `one backup's VIEW-CHANGE has no effect until the client broadcasts its request`()
+    throws
+  {
     // The long client timeout delays bob's broadcast.
-    var testCluster = try split(clientTimeout: .seconds(10))
-    try testCluster.forge(r0, r1, .commit(v0, n1, name(alice)))
-    try testCluster.forge(r0, r2, .commit(v0, n1, name(alice)))
+    var testCluster = try clusterWithSplitProposals(clientTimeout: .seconds(10))
+    try testCluster.forge(r0, r1, .commit(v0, n1, digestName(alice)))
+    try testCluster.forge(r0, r2, .commit(v0, n1, digestName(alice)))
     try testCluster.run(9_000)
 
     #expect(testCluster.executed(by: r1) == ["1:alice/1"])
     #expect(testCluster.executed(by: r2) == ["1:alice/1"])
     #expect(testCluster.answers(to: alice) == ["a from R1 R2"])
-    #expect(testCluster.askedFor(1).filter(testCluster.world.correct.contains) == [r3])
+    #expect(
+      testCluster.replicas(thatAskedForView: 1).filter(testCluster.world.correct.contains) == [r3])
     #expect(!testCluster.replica(r3).isActive && testCluster.replica(r3).view == View(1))
     #expect(testCluster.replica(r1).isActive && testCluster.replica(r1).view == v0)
     #expect(testCluster.replica(r2).isActive && testCluster.replica(r2).view == v0)
-    #expect(testCluster.entered(1).isEmpty)
+    #expect(testCluster.replicas(thatEnteredView: 1).isEmpty)
 
     // Bob broadcasts his request, so R1 and R2 start waiting for it too.
     try testCluster.run(until: .executed(2))
-    #expect(testCluster.selections(of: 1) == [["1:alice/1 v0 R1 R2"]])
+    #expect(testCluster.reproposals(inView: 1) == [["1:alice/1 v0 R1 R2"]])
     for replica in [r1, r2, r3] {
       #expect(testCluster.executed(by: replica) == ["1:alice/1", "2:bob/1"])
     }
@@ -93,7 +99,8 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `nothing prepares or is re-proposed when each backup gets a different request`() throws {
+  @Test func `nothing prepares or is re-proposed when each backup gets a different request`() throws
+  {
     var testCluster = TestCluster()
     try testCluster.perform(
       .equivocate(
@@ -117,7 +124,7 @@ import Testing
       #expect(testCluster.executed(by: replica) == ["1:alice/1", "2:bob/1", "3:carol/1"])
       #expect(testCluster.replica(replica).state.store["x"] == "abd")
     }
-    #expect(testCluster.selections(of: 1) == [[]])
+    #expect(testCluster.reproposals(inView: 1) == [[]])
     #expect(testCluster.world.violations.isEmpty)
   }
 }

@@ -7,14 +7,14 @@ import Testing
   func `every fault kind has a description and a suggested command that works`(kind: FaultKind)
     throws
   {
-    #expect(!kind.title.isEmpty && !kind.sentence.isEmpty && !kind.sentence.hasSuffix("."))
-    #expect((kind.form == .none) == kind.parameterHelp.isEmpty)
+    #expect(!kind.title.isEmpty && !kind.explanation.isEmpty && !kind.explanation.hasSuffix("."))
+    #expect((kind.parameterForm == .none) == kind.parameterHelp.isEmpty)
     for replica in [r0, r3] {
       var testCluster = TestCluster()
       let command = kind.suggestion(for: replica, in: testCluster.world)
-      #expect(kind.obstacle(for: replica, in: testCluster.world) == nil)
+      #expect(kind.validationError(for: replica, in: testCluster.world) == nil)
       try testCluster.perform(command)
-      #expect(testCluster.world.activeFaults(of: replica).map(\.word) == [kind.word])
+      #expect(testCluster.world.activeFaults(of: replica).map(\.label) == [kind.keyword])
       #expect(testCluster.world.isFaulty(replica))
       try testCluster.request(alice, "a")
       try testCluster.run(until: .accepted(alice), within: 300)
@@ -23,11 +23,13 @@ import Testing
   }
 
   @Test(arguments: ReplicationProtocol.allCases)
-  func `grouping fault kinds by role lists each kind exactly once`(known: ReplicationProtocol) {
-    let grouped = FaultKind.Role.allCases.flatMap { FaultKind.all($0, in: known) }
+  func `grouping fault kinds by role lists each kind exactly once`(
+    replicationProtocol: ReplicationProtocol
+  ) {
+    let grouped = FaultKind.Role.allCases.flatMap { FaultKind.all($0, in: replicationProtocol) }
     #expect(grouped.count == Set(grouped).count)
-    if known == .pbft { #expect(grouped == FaultKind.all(in: known)) }
-    #expect(Set(grouped) == Set(FaultKind.all(in: known)))
+    if replicationProtocol == .pbft { #expect(grouped == FaultKind.all(in: replicationProtocol)) }
+    #expect(Set(grouped) == Set(FaultKind.all(in: replicationProtocol)))
     #expect(Set(FaultKind.allCases.map(\.title)).count == FaultKind.allCases.count)
   }
 
@@ -39,7 +41,7 @@ import Testing
     try testCluster.misbehave(r3, .repeatVotes, .count(2))
     try testCluster.misbehave(r3, .repeatVotes, .count(3))
     #expect(
-      testCluster.world.activeFaults(of: r3).map(\.word)
+      testCluster.world.activeFaults(of: r3).map(\.label)
         == ["lie-to-clients", "withhold", "withhold", "repeat-votes"])
     try testCluster.request(alice, "a")
     try testCluster.run(600)
@@ -75,7 +77,7 @@ import Testing
     #expect(Set(withheld) == ["PREPARE v0 2 R0", "PREPARE v0 3 R0"])
   }
 
-  private static let nonsense:
+  private static let invalidFaults:
     [(ReplicaID, FaultKind, FaultSpecification.Parameter?, FaultTarget, String)] = [
       (
         ReplicaID(9), .byHand, nil, .everything, "there is no replica R9; the replicas are R0 to R3"
@@ -128,14 +130,14 @@ import Testing
       (r3, .wrongVotes, .word("lunch"), .everything, "wrong-votes needs a parameter; "),
     ]
 
-  @Test(arguments: nonsense.indices)
+  @Test(arguments: invalidFaults.indices)
   func `an invalid fault command is rejected with a reason and a suggestion`(index: Int) throws {
-    let (replica, kind, parameter, target, words) = Self.nonsense[index]
+    let (replica, kind, parameter, target, expectedMessage) = Self.invalidFaults[index]
     var testCluster = TestCluster()
     let before = testCluster.world.step
     let command = Command.misbehave(replica, FaultSpecification(kind, parameter, target: target))
-    let refusal = #expect(throws: CommandError.self) { try testCluster.perform(command) }
-    #expect(refusal?.description.hasPrefix(words) == true, "\(refusal?.description ?? "")")
+    let error = #expect(throws: CommandError.self) { try testCluster.perform(command) }
+    #expect(error?.description.hasPrefix(expectedMessage) == true, "\(error?.description ?? "")")
     #expect(testCluster.world.step == before && testCluster.world.faultCount == 0)
   }
 
@@ -164,17 +166,16 @@ import Testing
   @Test func `a fault that needs a primary reports the view in which it will start`() {
     let world = TestCluster().world
     #expect(
-      FaultKind.skipNumber.delay(for: r2, in: world)
+      FaultKind.skipNumber.deferralReason(for: r2, in: world)
         == "R2 is a backup in view 0, so the fault starts when R2 becomes the primary in view 2")
-    #expect(FaultKind.skipNumber.delay(for: r0, in: world) == nil)
-    #expect(FaultKind.wrongVotes.delay(for: r2, in: world) == nil)
+    #expect(FaultKind.skipNumber.deferralReason(for: r0, in: world) == nil)
+    #expect(FaultKind.wrongVotes.deferralReason(for: r2, in: world) == nil)
     #expect(
-      FaultKind.thinNewView.delay(for: r0, in: world)
+      FaultKind.thinNewView.deferralReason(for: r0, in: world)
         == "the fault starts when R0 becomes the primary of a new view (view 4 at the earliest)")
   }
 
-  @Test func `an equivocation plan is rejected for a backup or for an executed request`() throws
-  {
+  @Test func `an equivocation plan is rejected for a backup or for an executed request`() throws {
     var testCluster = TestCluster()
     let plan = Equivocation(shares: [.init(request(alice), [r1]), .init(request(bob), [r3])])
     #expect(
@@ -193,17 +194,19 @@ import Testing
     try testCluster.perform(.equivocate(r2, Equivocation()))
   }
 
-  @Test func `a forged message needs an existing sender and recipient and makes the sender faulty`() throws {
+  @Test func `a forged message needs an existing sender and recipient and makes the sender faulty`()
+    throws
+  {
     var testCluster = TestCluster()
-    let none = CommandError("there is no replica R9", help: "the replicas are R0 to R3")
+    let noR9Error = CommandError("there is no replica R9", help: "the replicas are R0 to R3")
     let vote = Forgery.Content.commit(v0, n1, .bogus)
     let r9 = ReplicaID(9)
-    #expect(throws: none) { try testCluster.forge(r9, r1, vote) }
-    #expect(throws: none) { try testCluster.forge(r1, r9, vote) }
+    #expect(throws: noR9Error) { try testCluster.forge(r9, r1, vote) }
+    #expect(throws: noR9Error) { try testCluster.forge(r1, r9, vote) }
     // A forgery may claim to come from a non-member, provided that the ID fits the largest cluster
     // (R0 to R15).
-    let nobody = CommandError("there is no replica R16", help: "the replicas are R0 to R3")
-    #expect(throws: nobody) {
+    let noR16Error = CommandError("there is no replica R16", help: "the replicas are R0 to R3")
+    #expect(throws: noR16Error) {
       try testCluster.perform(
         .forge(Forgery(from: r1, to: .replica(r2), claim: ReplicaID(16), content: vote)))
     }
@@ -212,7 +215,7 @@ import Testing
     #expect(testCluster.world.isFaulty(r1))
     try testCluster.perform(.forge(Forgery(from: r1, to: .replica(r2), claim: r9, content: vote)))
     try testCluster.run(1_000)
-    #expect(testCluster.dismissals(.knownSender, by: r2) == 1)
+    #expect(testCluster.discardCount(.knownSender, by: r2) == 1)
   }
 
   @Test func `faults that need a primary respect a shuffled order of primaries`() throws {
@@ -220,17 +223,20 @@ import Testing
       let settings = Settings(primaries: .permuted(seed: seed))
       let world = World(
         Configuration(settings: settings, seed: seed, clientCount: 1, scheme: .ideal))
-      for own in world.replicas where !own.isPrimary {
-        let led = try #require((1...4).first { settings.primary(of: View($0)) == own.id })
-        let delay = FaultKind.wrongDigest.delay(for: own.id, in: world)
-        #expect(delay?.hasSuffix("in view \(led)") == true, "seed \(seed)")
+      for backup in world.replicas where !backup.isPrimary {
+        let firstViewAsPrimary = try #require(
+          (1...4).first { settings.primary(of: View($0)) == backup.id })
+        let delay = FaultKind.wrongDigest.deferralReason(for: backup.id, in: world)
+        #expect(delay?.hasSuffix("in view \(firstViewAsPrimary)") == true, "seed \(seed)")
         // Validating a huge view number must not iterate over the views before it.
-        let far = View(9_000_000_000_000_000_000 + led)
-        for (views, isLed) in [(far...far, true), (far.next...far.next, false)] {
-          let order = FaultSpecification(.wrongDigest, target: FaultTarget(views: views))
-          var other = world
-          let traceEvents = try? other.perform(.misbehave(own.id, order))
-          #expect((traceEvents != nil) == isLed, "seed \(seed)")
+        let distantView = View(9_000_000_000_000_000_000 + firstViewAsPrimary)
+        for (views, isPrimary) in [
+          (distantView...distantView, true), (distantView.next...distantView.next, false),
+        ] {
+          let fault = FaultSpecification(.wrongDigest, target: FaultTarget(views: views))
+          var copy = world
+          let traceEvents = try? copy.perform(.misbehave(backup.id, fault))
+          #expect((traceEvents != nil) == isPrimary, "seed \(seed)")
         }
       }
     }

@@ -3,10 +3,9 @@ import Simulation
 import Testing
 
 @Suite struct `Faulty clients harm only themselves (§4.1)` {
-  private func testCluster(_ misconduct: ClientFault, rulesOff: RuleSet = []) throws -> TestCluster
-  {
+  private func testCluster(_ fault: ClientFault, rulesOff: RuleSet = []) throws -> TestCluster {
     var testCluster = TestCluster(rulesOff: rulesOff)
-    try testCluster.perform(.misbehaveClient(alice, misconduct))
+    try testCluster.perform(.misbehaveClient(alice, fault))
     return testCluster
   }
 
@@ -25,7 +24,8 @@ import Testing
     var testCluster = try testCluster(.mute)
     try testCluster.request(alice, "a")
     try testCluster.run(5_000)
-    #expect(testCluster.executed(by: r0).isEmpty && testCluster.held(.timeout).isEmpty)
+    #expect(
+      testCluster.executed(by: r0).isEmpty && testCluster.replicas(thatTriggered: .timeout).isEmpty)
     try expectHarmless(&testCluster)
     try testCluster.perform(.honestClient(alice))
     try testCluster.run(until: .accepted(alice))
@@ -39,7 +39,7 @@ import Testing
     #expect(testCluster.answers(to: alice).isEmpty)
     try testCluster.run(until: .accepted(alice))
     #expect(testCluster.world.now.microseconds > 3_000_000)
-    #expect(testCluster.held(.timeout).isEmpty)
+    #expect(testCluster.replicas(thatTriggered: .timeout).isEmpty)
   }
 
   @Test func `a request sent to a backup only is relayed to the primary`() throws {
@@ -47,7 +47,9 @@ import Testing
     try testCluster.request(alice, "a")
     try testCluster.run(until: .accepted(alice))
     #expect(testCluster.sent(.request, by: r2) > 0)
-    #expect(testCluster.held(.timeout).isEmpty && testCluster.held(.rebroadcast).isEmpty)
+    #expect(
+      testCluster.replicas(thatTriggered: .timeout).isEmpty
+        && testCluster.replicas(thatTriggered: .rebroadcast).isEmpty)
     try expectHarmless(&testCluster)
   }
 
@@ -58,7 +60,9 @@ import Testing
     try testCluster.request(alice, "a")
     try testCluster.run(20_000)
     #expect(testCluster.executed(by: r0).isEmpty && testCluster.answers(to: alice).isEmpty)
-    #expect(!testCluster.held(.timeout).isEmpty && Set(testCluster.held(.timeout)) == [r2])
+    #expect(
+      !testCluster.replicas(thatTriggered: .timeout).isEmpty
+        && Set(testCluster.replicas(thatTriggered: .timeout)) == [r2])
     #expect([r0, r1, r3].allSatisfy { testCluster.replica($0).view == v0 })
     // Once honest again, the client broadcasts its request and is served.
     try testCluster.perform(.honestClient(alice))
@@ -82,13 +86,13 @@ import Testing
     try testCluster.run(until: .accepted(alice, 3))
     try testCluster.run(300)
     // A request older than the cached reply is dropped.
-    try testCluster.perform(.duplicate(.number(try firstRequest(testCluster))))
+    try testCluster.perform(.duplicate(.number(try firstRequestID(testCluster))))
     try testCluster.run(100)
-    #expect(testCluster.dismissals(.requestFresh, by: r0) == 1)
+    #expect(testCluster.discardCount(.requestFresh, by: r0) == 1)
     try expectHarmless(&testCluster)
   }
 
-  private func firstRequest(_ testCluster: TestCluster) throws -> Int {
+  private func firstRequestID(_ testCluster: TestCluster) throws -> Int {
     try #require(
       testCluster.traceEvents.compactMap { traceEvent -> Int? in
         if case .receive(let id, .request(let request), _, .replica(r0), _) = traceEvent.kind,
@@ -108,14 +112,14 @@ import Testing
     try testCluster.run(3_000)
     let values = Set(testCluster.world.replicas.map { $0.state.store["x"] })
     #expect(values == ["a"])
-    let runs = testCluster.traceEvents.count {
+    let executionCount = testCluster.traceEvents.count {
       if case .observed(.replica(r1), .executed(_, _, let request, _, false)) = $0.kind {
         request.client == alice
       } else {
         false
       }
     }
-    #expect(runs == 1)
+    #expect(executionCount == 1)
     try expectHarmless(&testCluster)
   }
 
@@ -148,8 +152,8 @@ import Testing
     try testCluster.perform(.honestClient(alice))
     try testCluster.run(10_000)
     #expect(testCluster.answers(to: alice).isEmpty)
-    #expect(testCluster.dismissals(.requestFresh, by: r0) > 0)
-    #expect(testCluster.held(.timeout).isEmpty)
+    #expect(testCluster.discardCount(.requestFresh, by: r0) > 0)
+    #expect(testCluster.replicas(thatTriggered: .timeout).isEmpty)
   }
 
   @Test func `a request that an impatient client broadcasts repeatedly executes once`() throws {
@@ -157,12 +161,12 @@ import Testing
     try testCluster.request(alice, "a")
     try testCluster.run(until: .accepted(alice))
     try testCluster.run(1_000)
-    let asked = testCluster.traceEvents.count {
+    let requestsSent = testCluster.traceEvents.count {
       if case .send(_, .request, .client(alice), _, _) = $0.kind { true } else { false }
     }
-    #expect(asked >= 12)
+    #expect(requestsSent >= 12)
     #expect(testCluster.executed(by: r1) == ["1:alice/1"])
-    #expect(testCluster.held(.timeout).isEmpty)
+    #expect(testCluster.replicas(thatTriggered: .timeout).isEmpty)
     try expectHarmless(&testCluster)
   }
 
@@ -170,14 +174,15 @@ import Testing
     var testCluster = try testCluster(.unsigned)
     try testCluster.request(alice, "a")
     try testCluster.run(3_000)
-    #expect([r0, r1, r2, r3].allSatisfy { testCluster.dismissals(.authentic, by: $0) > 0 })
-    #expect(testCluster.executed(by: r0).isEmpty && testCluster.held(.timeout).isEmpty)
+    #expect([r0, r1, r2, r3].allSatisfy { testCluster.discardCount(.authentic, by: $0) > 0 })
+    #expect(
+      testCluster.executed(by: r0).isEmpty && testCluster.replicas(thatTriggered: .timeout).isEmpty)
     try expectHarmless(&testCluster)
   }
 
   @Test func `a client that does not misbehave cannot be made honest`() throws {
     var testCluster = TestCluster()
-    let refusal = #expect(throws: CommandError.self) { try testCluster.perform(.honestClient(bob)) }
-    #expect(refusal?.reason == "bob is not misbehaving")
+    let error = #expect(throws: CommandError.self) { try testCluster.perform(.honestClient(bob)) }
+    #expect(error?.reason == "bob is not misbehaving")
   }
 }

@@ -15,11 +15,12 @@ import Testing
     #expect(testCluster.phase(r2) == "empty")
     #expect(testCluster.phase(r3) == "empty")
     // Only R1 asks for view 1, fewer than the f + 1 that would make the others join.
-    #expect(testCluster.askedFor(1).filter(testCluster.world.correct.contains) == [r1])
+    #expect(
+      testCluster.replicas(thatAskedForView: 1).filter(testCluster.world.correct.contains) == [r1])
     #expect(testCluster.replica(r2).view == v0 && testCluster.replica(r3).view == v0)
 
     try testCluster.run(until: .executed(1))
-    #expect(testCluster.selections(of: 1) == [[]])
+    #expect(testCluster.reproposals(inView: 1) == [[]])
     for replica in [r1, r2, r3] { #expect(testCluster.executed(by: replica) == ["1:alice/1"]) }
     try testCluster.run(until: .accepted(alice))
     #expect(testCluster.world.violations.isEmpty)
@@ -31,8 +32,8 @@ import Testing
     try testCluster.request(alice, "a")
     try testCluster.request(carol, "d")
     for backup in [r1, r2, r3] {
-      try testCluster.forge(r0, backup, .prePrepare(v0, n1, name(alice)))
-      try testCluster.forge(r0, backup, .prePrepare(v0, SequenceNumber(3), name(carol)))
+      try testCluster.forge(r0, backup, .prePrepare(v0, n1, digestName(alice)))
+      try testCluster.forge(r0, backup, .prePrepare(v0, SequenceNumber(3), digestName(carol)))
     }
     try testCluster.run(500)
 
@@ -43,7 +44,7 @@ import Testing
 
     try testCluster.run(until: .executed(3))
     #expect(
-      testCluster.selections(of: 1) == [
+      testCluster.reproposals(inView: 1) == [
         ["1:alice/1 v0 R1 R2 R3", "2:null", "3:carol/1 v0 R1 R2 R3"]
       ])
     for replica in [r1, r2, r3] {
@@ -59,12 +60,12 @@ import Testing
     try testCluster.request(alice, "a")
     let before = testCluster.world.replicas
     for backup in [r1, r2, r3] {
-      try testCluster.forge(r0, backup, .prePrepare(v0, SequenceNumber(5), name(alice)))
+      try testCluster.forge(r0, backup, .prePrepare(v0, SequenceNumber(5), digestName(alice)))
     }
     try testCluster.run(100)
 
     for backup in [r1, r2, r3] {
-      #expect(testCluster.dismissals(.withinWatermarks, by: backup) == 1)
+      #expect(testCluster.discardCount(.withinWatermarks, by: backup) == 1)
       #expect(testCluster.replica(backup).log == before[backup.index].log)
     }
   }
@@ -77,10 +78,10 @@ import Testing
     try testCluster.request(alice, "a")
     try testCluster.run(until: .executed(1))
 
-    #expect(Set(testCluster.held(.timeout)) == [r1, r2, r3])
-    #expect(testCluster.held(.timeout).count == 3)
-    #expect(Set(testCluster.askedFor(1)).isSuperset(of: [r1, r2, r3]))
-    #expect(testCluster.selections(of: 1) == [[]])
+    #expect(Set(testCluster.replicas(thatTriggered: .timeout)) == [r1, r2, r3])
+    #expect(testCluster.replicas(thatTriggered: .timeout).count == 3)
+    #expect(Set(testCluster.replicas(thatAskedForView: 1)).isSuperset(of: [r1, r2, r3]))
+    #expect(testCluster.reproposals(inView: 1) == [[]])
     #expect(testCluster.phase(r1, 1, in: 1) == "committed alice/1")
     #expect(testCluster.sent(.prePrepare, by: r1) >= 3)
     try testCluster.run(until: .accepted(alice))

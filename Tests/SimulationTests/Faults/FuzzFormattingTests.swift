@@ -10,11 +10,11 @@ import Testing
 @Suite struct `Formatting fuzzed messages` {
   @Test(arguments: UInt64(1)...12)
   func `any fuzzed message formats as a sentence, a trace line and named fields`(seed: UInt64) {
-    var storm = RandomWalk(seed: seed)
-    storm.injectFaults(rounds: 30)
-    var world = storm.world
-    let own = world.cluster.replicas[Int(seed % 4)]
-    var fuzzer = Fuzzer(world, as: own, RandomSource(seed))
+    var walk = RandomWalk(seed: seed)
+    walk.injectFaults(rounds: 30)
+    var world = walk.world
+    let sender = world.cluster.replicas[Int(seed % 4)]
+    var fuzzer = Fuzzer(world, as: sender, RandomSource(seed))
     var traceEvents: [TraceEvent] = []
     for index in 0..<200 {
       let to = world.cluster.replicas[index % world.cluster.replicaCount]
@@ -22,10 +22,11 @@ import Testing
       world.deliver(
         Envelope(
           message: fuzzer.message(), id: index,
-          sent: world.now, due: world.now, from: .replica(own), to: .replica(to), heldByLink: false),
+          sent: world.now, due: world.now, from: .replica(sender), to: .replica(to),
+          heldByLink: false),
         &traceEvents)
     }
-    let formatter = EventFormatter(digests: world.letters, cluster: world.cluster)
+    let formatter = EventFormatter(digests: world.requestLabels, cluster: world.cluster)
     for traceEvent in traceEvents {
       let sentence = formatter.sentence(traceEvent)
       if sentence.isEmpty || sentence.contains("Optional") { fail("says \(sentence)", seed) }

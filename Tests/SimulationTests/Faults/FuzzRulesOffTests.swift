@@ -9,59 +9,63 @@ import Testing
   private static let parts = 4
   private static let runs = 160
   private static let rounds = 60
-  private static let perRound = 4
-  private static let all = Rule.allCases.filter { $0.cannotBeOff == nil }
+  private static let messagesPerRound = 4
+  private static let optionalRules = Rule.allCases.filter { $0.reasonCannotBeDisabled == nil }
 
   @Test(arguments: 0..<parts)
   func `fuzzed messages cause no trap with random rules disabled`(part: Int) throws {
     for seed in Seeds.part(part, of: Self.parts, outOf: Self.runs) {
       var randomSource = RandomSource(seed ^ 0xF0F0)
       var rulesOff: RuleSet = []
-      for _ in 0..<randomSource.number(1...4) { rulesOff.insert(randomSource.one(of: Self.all)) }
-      var storm = RandomWalk(seed: seed, rulesOff: rulesOff)
-      storm.injectFaults(rounds: storm.randomSource.number(5...40))
-      var world = storm.world
-      let victim = try world.surroundOne(seed)
-      let judged = try world.besiege(
-        victim, rounds: Self.rounds, each: Self.perRound, &storm.randomSource)
+      for _ in 0..<randomSource.number(1...4) {
+        rulesOff.insert(randomSource.element(of: Self.optionalRules))
+      }
+      var walk = RandomWalk(seed: seed, rulesOff: rulesOff)
+      walk.injectFaults(rounds: walk.randomSource.number(5...40))
+      var world = walk.world
+      let victim = try world.silenceAllButOne(seed: seed)
+      let processedCount = try world.fuzz(
+        victim, rounds: Self.rounds, messagesPerRound: Self.messagesPerRound, &walk.randomSource)
       // Check that the victim can also restart from whatever the fuzzing left on its disk.
       _ = try world.perform(.crash(victim))
       _ = try world.perform(.restart(victim))
       #expect(
-        judged == Self.rounds * Self.perRound,
+        processedCount == Self.rounds * Self.messagesPerRound,
         "seed \(seed), without \(rulesOff.rules.map(\.name))")
     }
   }
 
   /// Returns a simulation in which only R0 is correct, and a fuzzer for each of the other three
   /// replicas.
-  private func forsaken(without rulesOff: RuleSet) throws -> (World, [Fuzzer]) {
+  private func worldWithOnlyR0Correct(without rulesOff: RuleSet) throws -> (World, [Fuzzer]) {
     var testCluster = TestCluster(rulesOff: rulesOff)
-    for liar in [r1, r2, r3] { try testCluster.perform(.silence(liar)) }
+    for byzantine in [r1, r2, r3] { try testCluster.perform(.silence(byzantine)) }
     return (
       testCluster.world, [r1, r2, r3].map { Fuzzer(testCluster.world, as: $0, RandomSource(1)) }
     )
   }
 
   @Test(arguments: [0, 1, 2, 3, 4, 5])
-  func `a replica fetches and adopts a checkpoint near the maximum sequence number`(below: Int)
+  func `a replica fetches and adopts a checkpoint near the maximum sequence number`(
+    distanceFromMax: Int
+  )
     throws
   {
-    var (world, liars) = try forsaken(without: [.checkpointInterval])
-    let n = SequenceNumber(.max - below)
+    var (world, fuzzers) = try worldWithOnlyR0Correct(without: [.checkpointInterval])
+    let n = SequenceNumber(.max - distanceFromMax)
     let state = world.replicas[0].state
-    for liar in liars {
+    for fuzzer in fuzzers {
       let checkpoint = Checkpoint(
-        sequence: n, digest: state.digest, replica: liar.own, by: liar.key)
-      liar.deliver(.checkpoint(checkpoint), to: .replica(r0), in: &world)
+        sequence: n, digest: state.digest, replica: fuzzer.sender, by: fuzzer.key)
+      fuzzer.deliver(.checkpoint(checkpoint), to: .replica(r0), in: &world)
     }
     #expect(world.replicas[0].transfer?.sequence == n)
     let data = DataMessage(
-      .state(n, state.digest), .state(state), replica: r1, by: liars[0].key)
-    liars[0].deliver(.data(data), to: .replica(r0), in: &world)
+      .state(n, state.digest), .state(state), replica: r1, by: fuzzers[0].key)
+    fuzzers[0].deliver(.data(data), to: .replica(r0), in: &world)
     #expect(world.replicas[0].lastExecuted == n)
     #expect(world.replicas[0].low == n)
-    #expect(world.replicas[0].high.number == .max - max(0, below - 4))
+    #expect(world.replicas[0].high.number == .max - max(0, distanceFromMax - 4))
     // As primary, R0 assigns sequence numbers only up to `Int.max`.
     for client in [alice, bob, carol] {
       _ = try world.perform(.request(client, .get(key: "x")))
@@ -81,34 +85,35 @@ import Testing
   func `an unchecked NEW-VIEW with extreme sequence numbers keeps the log bounded`(rules: [Rule])
     throws
   {
-    var (world, liars) = try forsaken(without: rules.reduce(into: []) { $0.insert($1) })
+    var (world, fuzzers) = try worldWithOnlyR0Correct(
+      without: rules.reduce(into: []) { $0.insert($1) })
     let digest = Digest(of: [1])
     for (view, low, high) in [
       (1, 0, Int.max), (5, .max - 2, .max), (9, .max, .max), (13, -5, .min), (17, .min, .max),
     ] {
       let proposal = PrePrepare(
         view: View(-1), sequence: SequenceNumber(high), digest: digest, replica: ReplicaID(255),
-        by: liars[0].key)
+        by: fuzzers[0].key)
       let vote = Prepare(
         view: View(.min), sequence: SequenceNumber(high), digest: digest, replica: ReplicaID(200),
-        by: liars[0].key)
+        by: fuzzers[0].key)
       let checkpoint = Checkpoint(
-        sequence: SequenceNumber(low), digest: digest, replica: ReplicaID(99), by: liars[0].key)
+        sequence: SequenceNumber(low), digest: digest, replica: ReplicaID(99), by: fuzzers[0].key)
       let viewChange = ViewChange(
         view: View(view),
         stable: StableProof(
           sequence: SequenceNumber(low), digest: digest, checkpoints: [checkpoint]),
         prepared: [PreparedProof(prePrepare: proposal, prepares: [vote])], replica: r1,
-        by: liars[0].key)
-      let own = PrePrepare(
+        by: fuzzers[0].key)
+      let reproposal = PrePrepare(
         view: View(view), sequence: SequenceNumber(high), digest: digest, replica: r1,
-        by: liars[0].key)
+        by: fuzzers[0].key)
       let newView = NewView(
-        view: View(view), viewChanges: [viewChange], prePrepares: [own], replica: r1,
-        by: liars[0].key)
-      liars[0].deliver(.newView(newView), to: .replica(r0), in: &world)
+        view: View(view), viewChanges: [viewChange], prePrepares: [reproposal], replica: r1,
+        by: fuzzers[0].key)
+      fuzzers[0].deliver(.newView(newView), to: .replica(r0), in: &world)
       _ = try world.perform(.fire(.replica(r0), .resend))
-      #expect(world.replicas[0].log.slots.count <= 4 + Selection.mostRows)
+      #expect(world.replicas[0].log.slots.count <= 4 + Selection.maxRows)
     }
     #expect(world.replicas[0].low >= .zero)
   }

@@ -8,29 +8,31 @@ import Testing
   private static let parts = 4
   private static let runs = 120
   private static let rounds = 60
-  private static let perRound = 4
+  private static let messagesPerRound = 4
 
   @Test(arguments: 0..<parts)
   func `correct replicas keep every invariant under fuzzed messages`(part: Int) throws {
     for seed in Seeds.part(part, of: Self.parts, outOf: Self.runs) {
-      var storm = RandomWalk(seed: seed)
-      storm.injectFaults(rounds: storm.randomSource.number(5...60))
-      var world = storm.world
-      let faulty = storm.faulty.isEmpty ? [world.cluster.replicas[Int(seed % 4)]] : storm.faulty
+      var walk = RandomWalk(seed: seed)
+      walk.injectFaults(rounds: walk.randomSource.number(5...60))
+      var world = walk.world
+      let faulty =
+        walk.byzantineReplicas.isEmpty
+        ? [world.cluster.replicas[Int(seed % 4)]] : walk.byzantineReplicas
       for replica in faulty where !world.isFaulty(replica) {
         if world.isCrashed(replica) { _ = try world.perform(.restart(replica)) }
         _ = try world.perform(.silence(replica))
         _ = try world.perform(.honest(replica))
       }
-      var judged = 0
+      var processedCount = 0
       for _ in 0..<Self.rounds {
         // Rebuild the fuzzer each round, so that it draws on the current state of the simulation.
-        var fuzzer = Fuzzer(world, as: storm.randomSource.one(of: faulty), storm.randomSource)
-        for _ in 0..<Self.perRound where fuzzer.deliver(in: &world) { judged += 1 }
-        storm.randomSource = fuzzer.randomSource
+        var fuzzer = Fuzzer(world, as: walk.randomSource.element(of: faulty), walk.randomSource)
+        for _ in 0..<Self.messagesPerRound where fuzzer.deliver(in: &world) { processedCount += 1 }
+        walk.randomSource = fuzzer.randomSource
         for _ in 0..<4 { _ = try? world.perform(.step) }
       }
-      #expect(judged > 0, "seed \(seed)")
+      #expect(processedCount > 0, "seed \(seed)")
       if let violation = world.violations.first {
         fail("\(violation.invariant) at \(violation.sequence)", seed)
       }
@@ -43,34 +45,35 @@ import Testing
   @Test(arguments: 0..<parts)
   func `fuzzed messages from more than f replicas cause no trap`(part: Int) throws {
     for seed in Seeds.part(part, of: Self.parts, outOf: Self.runs / 2) {
-      var storm = RandomWalk(seed: seed)
-      storm.injectFaults(rounds: storm.randomSource.number(5...60))
-      var world = storm.world
-      let victim = try world.surroundOne(seed)
-      let judged = try world.besiege(
-        victim, rounds: Self.rounds, each: Self.perRound, &storm.randomSource)
-      #expect(judged == Self.rounds * Self.perRound, "seed \(seed)")
+      var walk = RandomWalk(seed: seed)
+      walk.injectFaults(rounds: walk.randomSource.number(5...60))
+      var world = walk.world
+      let victim = try world.silenceAllButOne(seed: seed)
+      let processedCount = try world.fuzz(
+        victim, rounds: Self.rounds, messagesPerRound: Self.messagesPerRound, &walk.randomSource)
+      #expect(processedCount == Self.rounds * Self.messagesPerRound, "seed \(seed)")
     }
   }
 
   @Test func `joining the maximum view and timing out there causes no trap`() throws {
     var testCluster = TestCluster()
-    for liar in [r1, r2, r3] {
-      try testCluster.perform(.silence(liar))
-      try testCluster.perform(.honest(liar))
+    for byzantine in [r1, r2, r3] {
+      try testCluster.perform(.silence(byzantine))
+      try testCluster.perform(.honest(byzantine))
     }
     var world = testCluster.world
     var traceEvents: [TraceEvent] = []
     // This is the highest view number of epoch 0.
     let highest = View(1 << 40 - 1)
-    for liar in [r1, r2, r3] {
+    for byzantine in [r1, r2, r3] {
       let viewChange = ViewChange(
-        view: highest, stable: .start, prepared: [], replica: liar,
-        by: world.replicas[liar.index].signer)
+        view: highest, stable: .start, prepared: [], replica: byzantine,
+        by: world.replicas[byzantine.index].signer)
       world.deliver(
         Envelope(
           message: .viewChange(viewChange), id: 0,
-          sent: world.now, due: world.now, from: .replica(liar), to: .replica(r0), heldByLink: false
+          sent: world.now, due: world.now, from: .replica(byzantine), to: .replica(r0),
+          heldByLink: false
         ), &traceEvents)
     }
     #expect(world.replicas[0].view == highest)

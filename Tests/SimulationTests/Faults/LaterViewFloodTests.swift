@@ -3,7 +3,9 @@ import Simulation
 import Testing
 
 @Suite struct `A flood of messages for higher and higher views` {
-  @Test func `a flood of VIEW-CHANGEs uses bounded memory and keeps the one for the next view`() throws {
+  @Test func `a flood of VIEW-CHANGEs uses bounded memory and keeps the one for the next view`()
+    throws
+  {
     var settings = Settings()
     settings.usesMACs = true
     let world = World(Configuration(settings: settings, scheme: .ideal))

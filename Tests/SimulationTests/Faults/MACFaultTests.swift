@@ -5,7 +5,7 @@ import Simulation
 import Testing
 
 @Suite struct `Faults with MACs, tentative execution and fast reads` {
-  private static let fast = "tentative=on reads=fast digest-replies=on"
+  private static let optimisations = "tentative=on reads=fast digest-replies=on"
 
   /// Plays a scenario, checks its `expect` lines and the invariants, and returns what was sent.
   @discardableResult
@@ -27,7 +27,7 @@ import Testing
     World(try Scenario(parsing: "world \(settings)\nstep").configuration)
   }
 
-  @Test(arguments: ["auth=macs", "auth=macs requests=signed \(fast)", fast])
+  @Test(arguments: ["auth=macs", "auth=macs requests=signed \(optimisations)", optimisations])
   func `no fault of one replica stops writes, reads or a view change`(settings: String) throws {
     let world = try world(settings)
     for kind in FaultKind.all(under: world.settings) {
@@ -51,10 +51,10 @@ import Testing
     throws
   {
     let start = "misbehave alice \(fault); request alice get y"
-    let reads = try play("auth=macs \(Self.fast)", start).count { $0.kind == .read }
+    let reads = try play("auth=macs \(Self.optimisations)", start).count { $0.kind == .read }
     #expect(reads == (fault == "mute" ? 0 : fault == "only-to R2" ? 1 : 4))
     try play(
-      "auth=macs \(Self.fast)",
+      "auth=macs \(Self.optimisations)",
       "\(start); request alice put y 1; run 2s; request bob put x b; run until bob/1 accepted within 9s"
     )
   }
@@ -81,11 +81,13 @@ import Testing
     }
     _ = try world.perform(.run(.milliseconds(180)))
     let replies = world.inFlight.filter { $0.message.kind == .reply }
-    #expect(replies.filter { !$0.message.isOfAuthor }.map(\.from) == [.replica(r0)])
+    #expect(replies.filter { !$0.message.isFromClaimedSender }.map(\.from) == [.replica(r0)])
   }
 
   @Test(arguments: [false, true])
-  func `a false prepared claim breaks safety only with f + 1 Byzantine replicas`(hasAccomplice: Bool) throws {
+  func `a false prepared claim breaks safety only with f + 1 Byzantine replicas`(
+    hasAccomplice: Bool
+  ) throws {
     try play(
       "auth=macs",
       """
@@ -115,8 +117,9 @@ import Testing
     ("private-view-change", "view = 1 and sent VIEW-CHANGE R1>* = 0"),
     ("forge-sender R2", "refused authentic and view = 1"),
   ])
-  func `each fault of a new primary is rejected or tolerated under MACs`(fault: String, outcome: String) throws
-  {
+  func `each fault of a new primary is rejected or tolerated under MACs`(
+    fault: String, outcome: String
+  ) throws {
     try play(
       "auth=macs",
       """
@@ -136,7 +139,9 @@ import Testing
   }
 
   @Test(arguments: ["misbehave R1 wrong-votes to R3", "forge R1>R3 DECIDED n1 null"])
-  func `one false DECIDED message does not make a lagging replica execute the wrong batch`(fault: String) throws {
+  func `one false DECIDED message does not make a lagging replica execute the wrong batch`(
+    fault: String
+  ) throws {
     let sent = try play(
       "auth=macs",
       """
@@ -146,9 +151,10 @@ import Testing
     #expect(sent.contains { $0.kind == .decided && $0.digest == Batch.null.digest })
   }
 
-  @Test func `a falsified reply keeps its digest form and its tentative or read-only kind`() throws {
+  @Test func `a falsified reply keeps its digest form and its tentative or read-only kind`() throws
+  {
     let sent = try play(
-      Self.fast,
+      Self.optimisations,
       """
       misbehave R3 lie-to-clients; request alice append x a; request alice get x; run 1s
       expect alice/1 accepted a and alice/2 accepted a
@@ -172,7 +178,7 @@ import Testing
 
   @Test func `seven replicas tolerate a twin and a replica with false claims and MACs`() throws {
     try play(
-      "n=7 auth=macs key-refresh=1s \(Self.fast)",
+      "n=7 auth=macs key-refresh=1s \(Self.optimisations)",
       """
       twin R0 R1 R2 alice | R3 R4 R5 bob; misbehave R1 invent-prepared; misbehave R1 bad-mac to R2,R3
       request alice add x 1; request bob add x 1
@@ -200,7 +206,7 @@ import Testing
     settings: String, command: String, reason: String
   ) throws {
     let scenario = try Scenario(parsing: "world seed=1 \(settings)\n\(command)")
-    let error = World(scenario.configuration).obstacle(to: scenario.commands[0])
+    let error = World(scenario.configuration).validationError(for: scenario.commands[0])
     #expect("\(try #require(error))".contains(reason))
   }
 }

@@ -3,7 +3,9 @@ import Simulation
 import Testing
 
 @Suite struct `A primary that withholds, censors or delays (§4.2, §4.4)` {
-  @Test func `a backup denied PRE-PREPAREs catches up by state transfer without a view change`() throws {
+  @Test func `a backup denied PRE-PREPAREs catches up by state transfer without a view change`()
+    throws
+  {
     var testCluster = TestCluster(clientTimeout: .seconds(10))
     try testCluster.misbehave(r0, .withhold, .message(.prePrepare), to: [r3])
     try testCluster.request(alice, "a")
@@ -24,13 +26,15 @@ import Testing
     #expect(testCluster.executed(by: r3).isEmpty)
     try testCluster.run(until: .executed(2, by: r3))
     #expect(testCluster.replica(r3).state.store["x"] == "ab")
-    #expect(testCluster.held(.stateTransfer).contains(r3))
+    #expect(testCluster.replicas(thatTriggered: .stateTransfer).contains(r3))
     #expect(testCluster.executed(by: r3).isEmpty)
     #expect([r1, r2, r3].allSatisfy { testCluster.replica($0).view == v0 })
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `two backups prepare but cannot commit if the primary also withholds its COMMIT`() throws {
+  @Test func `two backups prepare but cannot commit if the primary also withholds its COMMIT`()
+    throws
+  {
     var testCluster = TestCluster(clientTimeout: .seconds(10))
     try testCluster.misbehave(r0, .withhold, .message(.prePrepare), to: [r3])
     try testCluster.misbehave(r0, .withhold, .message(.commit))
@@ -41,7 +45,7 @@ import Testing
     #expect(testCluster.executed(by: r1).isEmpty)
     #expect(testCluster.executed(by: r2).isEmpty)
     try testCluster.run(until: .executed(1))
-    #expect(testCluster.selections(of: 1).first?.first?.hasPrefix("1:alice/1 v0") == true)
+    #expect(testCluster.reproposals(inView: 1).first?.first?.hasPrefix("1:alice/1 v0") == true)
     #expect(testCluster.world.violations.isEmpty)
   }
 
@@ -58,9 +62,11 @@ import Testing
       #expect(testCluster.executed(by: backup) == ["1:alice/1"])
     }
     try testCluster.run(until: .executed(3))
-    let O = try #require(testCluster.selections(of: 1).first)
-    #expect(O.count == 3 && O[0].hasPrefix("1:alice/1 v0") && O[1] == "2:null")
-    #expect(O[2].hasPrefix("3:carol/1 v0"))
+    let reproposals = try #require(testCluster.reproposals(inView: 1).first)
+    #expect(
+      reproposals.count == 3 && reproposals[0].hasPrefix("1:alice/1 v0")
+        && reproposals[1] == "2:null")
+    #expect(reproposals[2].hasPrefix("3:carol/1 v0"))
     for backup in [r1, r2, r3] {
       #expect(testCluster.executed(by: backup) == ["1:alice/1", "2:null", "3:carol/1"])
     }
@@ -79,7 +85,7 @@ import Testing
       #expect(testCluster.replica(backup).log == before[backup.index].log)
     }
     try testCluster.run(until: .accepted(alice))
-    #expect(testCluster.selections(of: 1) == [[]])
+    #expect(testCluster.reproposals(inView: 1) == [[]])
   }
 
   @Test func `a primary that censors a client is replaced, and the client is then served`() throws {
@@ -99,21 +105,23 @@ import Testing
     }
     try testCluster.run(until: .accepted(alice))
     #expect(
-      Set(testCluster.held(.timeout)).isSubset(of: [r1, r2, r3])
-        && !testCluster.held(.timeout).isEmpty)
+      Set(testCluster.replicas(thatTriggered: .timeout)).isSubset(of: [r1, r2, r3])
+        && !testCluster.replicas(thatTriggered: .timeout).isEmpty)
     #expect(testCluster.sent(.prePrepare, by: r1) >= 3)
     #expect(testCluster.world.correct.allSatisfy { testCluster.replica($0).view == View(1) })
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `a primary that delays just under the timeout slows requests but is not replaced`() throws {
+  @Test func `a primary that delays just under the timeout slows requests but is not replaced`()
+    throws
+  {
     var testCluster = TestCluster(checkpointInterval: 5, logSize: 10)
     try testCluster.misbehave(r0, .slow, .time(.milliseconds(1_800)))
     for round in 0..<8 { try testCluster.request(alice, "\(round)") }
     try testCluster.run(until: .accepted(alice, 8))
     // The delays never trigger a view change.
     #expect(testCluster.world.replicas.allSatisfy { $0.view == v0 && $0.isActive })
-    #expect(testCluster.held(.timeout).isEmpty)
+    #expect(testCluster.replicas(thatTriggered: .timeout).isEmpty)
     // Each request takes the primary's 1.8 s delay (the timeout is 2 s) plus five message delays of
     // 60 ms.
     let times = [0] + testCluster.acceptTimes
@@ -133,8 +141,8 @@ import Testing
     // exceeds the timeout.
     #expect(testCluster.phase(r1, 1, in: 0) == "committed alice/1")
     #expect(
-      Set(testCluster.held(.timeout)).isSubset(of: [r1, r2, r3])
-        && !testCluster.held(.timeout).isEmpty)
+      Set(testCluster.replicas(thatTriggered: .timeout)).isSubset(of: [r1, r2, r3])
+        && !testCluster.replicas(thatTriggered: .timeout).isEmpty)
     #expect(testCluster.world.correct.allSatisfy { testCluster.replica($0).view == View(1) })
     #expect(testCluster.world.violations.isEmpty)
   }

@@ -13,13 +13,13 @@ import Testing
     for seed in Seeds.part(part, of: Self.parts, outOf: Self.runs) {
       var randomSource = RandomSource(seed)
       let settings = Settings(
-        checkpointInterval: 2, logSize: randomSource.one(of: [4, 6]), assignAhead: 3)
+        checkpointInterval: 2, logSize: randomSource.element(of: [4, 6]), assignAhead: 3)
       var world = World(
         Configuration(
           settings: settings, seed: seed, clientCount: 3, leastLatency: .milliseconds(10),
           scheme: .ideal))
-      let faulty = randomSource.one(of: world.cluster.replicas)
-      try disturb(&world, faulty, &randomSource)
+      let faulty = randomSource.element(of: world.cluster.replicas)
+      try injectFaults(&world, faulty, &randomSource)
       _ = try world.perform(.heal(nil))
       _ = try? world.perform(.load(every: .milliseconds(700)))
       for _ in 0..<800
@@ -36,33 +36,34 @@ import Testing
     }
   }
 
-  private func disturb(
+  private func injectFaults(
     _ world: inout World, _ faulty: ReplicaID, _ randomSource: inout RandomSource
   ) throws {
     var groups: [[Principal]] = [[], []]
     for other in world.cluster.replicas where other != faulty {
-      let place = randomSource.below(3)
-      if place < 2 { groups[place].append(.replica(other)) }
+      let groupIndex = randomSource.below(3)
+      if groupIndex < 2 { groups[groupIndex].append(.replica(other)) }
     }
     for client in world.clients {
-      let place = randomSource.below(3)
-      if place < 2 { groups[place].append(.client(client.id)) }
+      let groupIndex = randomSource.below(3)
+      if groupIndex < 2 { groups[groupIndex].append(.client(client.id)) }
     }
     // If either group is empty, create the twin without groups.
     if groups.contains([]) { groups = [] }
     _ = try world.perform(.twin(faulty, groups))
-    let misconduct = randomSource.one(of: [
-      ClientFault.onlyTo(randomSource.one(of: world.cluster.replicas)), .mute, .slow(.seconds(2)),
+    let clientFault = randomSource.element(of: [
+      ClientFault.onlyTo(randomSource.element(of: world.cluster.replicas)), .mute,
+      .slow(.seconds(2)),
       .oldTimestamps, .twoOperations, .hugeTimestamp, .impatient, .unsigned,
     ])
-    _ = try world.perform(.misbehaveClient(carol, misconduct))
+    _ = try world.perform(.misbehaveClient(carol, clientFault))
     for _ in 0..<60 {
-      let client = randomSource.one(of: world.clients)
+      let client = randomSource.element(of: world.clients)
       if client.queue.count < 2 {
         _ = try world.perform(.request(client.id, .append(key: "x", value: "\(client.id.index)")))
       }
-      if let message = world.inFlight.isEmpty ? nil : randomSource.one(of: world.inFlight) {
-        let change = randomSource.one(of: [
+      if let message = world.inFlight.isEmpty ? nil : randomSource.element(of: world.inFlight) {
+        let change = randomSource.element(of: [
           Alteration.view(View(randomSource.below(4))),
           .sequence(SequenceNumber(randomSource.below(9))),
           .digest(.bogus), .digest(.letter(randomSource.below(4))), .sender(r1), .result("LIE"),

@@ -10,9 +10,9 @@ import Testing
   @Test func `twins of the primary equivocate while running only honest code`() throws {
     let seven = try #require(Cluster(replicaCount: 7))
     var testCluster = TestCluster(cluster: seven)
-    let upper = (1...3).map { Principal.replica(ReplicaID($0)) }
-    let lower = (4...6).map { Principal.replica(ReplicaID($0)) }
-    try testCluster.perform(twin(r0, [.client(alice)] + upper, [.client(bob)] + lower))
+    let firstGroup = (1...3).map { Principal.replica(ReplicaID($0)) }
+    let secondGroup = (4...6).map { Principal.replica(ReplicaID($0)) }
+    try testCluster.perform(twin(r0, [.client(alice)] + firstGroup, [.client(bob)] + secondGroup))
     try testCluster.request(alice, "a")
     try testCluster.request(bob, "b")
     try testCluster.run(500)
@@ -49,10 +49,10 @@ import Testing
   }
 
   @Test(arguments: [true, false])
-  func `twins of a backup do no harm`(apart: Bool) throws {
+  func `twins of a backup do no harm`(hasSeparateGroups: Bool) throws {
     var testCluster = TestCluster()
     let groups: [[Principal]] =
-      apart ? [[.replica(r1), .client(alice)], [.replica(r0), .replica(r2)]] : []
+      hasSeparateGroups ? [[.replica(r1), .client(alice)], [.replica(r0), .replica(r2)]] : []
     try testCluster.perform(.twin(r3, groups))
     for text in ["a", "b", "c", "d", "e"] { try testCluster.request(alice, text) }
     try testCluster.run(until: .accepted(alice, 5))
@@ -61,7 +61,7 @@ import Testing
     #expect([r0, r1, r2].allSatisfy { testCluster.replica($0).view == v0 })
     #expect([r0, r1, r2].allSatisfy { testCluster.replica($0).low == SequenceNumber(4) })
     #expect(testCluster.world.violations.isEmpty)
-    if !apart {
+    if !hasSeparateGroups {
       // Without groups both copies receive every message, so both have executed every request.
       #expect(testCluster.world.twin(of: r3)?.state == testCluster.replica(r0).state)
       #expect(testCluster.replica(r3).state == testCluster.replica(r0).state)
@@ -87,7 +87,7 @@ import Testing
     #expect(testCluster.world.pendingTimers.allSatisfy { !$0.isTwin })
     #expect(testCluster.world.isFaulty(r3))
     // A duplicate of a message sent to the removed copy goes to the remaining copy.
-    let last = try #require(
+    let lastMessageID = try #require(
       testCluster.traceEvents.compactMap { traceEvent -> Int? in
         if case .ofTwin(.receive(let id, .checkpoint, _, _, _)) = traceEvent.kind {
           id
@@ -97,7 +97,7 @@ import Testing
           nil
         }
       }.last)
-    try testCluster.perform(.duplicate(.number(last)))
+    try testCluster.perform(.duplicate(.number(lastMessageID)))
     try testCluster.run(100)
     #expect(testCluster.world.twin(of: r3) == nil)
     try testCluster.request(bob, "b")
@@ -132,25 +132,27 @@ import Testing
     #expect(testCluster.world.violations.contains { $0.invariant == .agreement })
   }
 
-  @Test func `the twin command rejects an existing twin, a crashed replica and invalid groups`() throws {
+  @Test func `the twin command rejects an existing twin, a crashed replica and invalid groups`()
+    throws
+  {
     var testCluster = TestCluster()
     try testCluster.perform(.twin(r3, []))
-    var refusal = #expect(throws: CommandError.self) { try testCluster.perform(.twin(r3, [])) }
+    var error = #expect(throws: CommandError.self) { try testCluster.perform(.twin(r3, [])) }
     #expect(
-      refusal?.description
+      error?.description
         == "R3 already runs as two copies; give different groups, or stop the second copy with "
         + "`honest R3`")
     try testCluster.perform(.crash(r3))
     #expect(testCluster.world.twin(of: r3) == nil)
-    refusal = #expect(throws: CommandError.self) { try testCluster.perform(.twin(r3, [])) }
-    #expect(refusal?.reason == "R3 has crashed and cannot be copied")
-    refusal = #expect(throws: CommandError.self) {
+    error = #expect(throws: CommandError.self) { try testCluster.perform(.twin(r3, [])) }
+    #expect(error?.reason == "R3 has crashed and cannot be copied")
+    error = #expect(throws: CommandError.self) {
       try testCluster.perform(.twin(r2, [[.replica(r2)], [.replica(r1)]]))
     }
-    #expect(refusal?.reason == "R2 cannot be in one of its own groups")
-    refusal = #expect(throws: CommandError.self) {
+    #expect(error?.reason == "R2 cannot be in one of its own groups")
+    error = #expect(throws: CommandError.self) {
       try testCluster.perform(.twin(r2, [[.replica(r1)], [.replica(r1)]]))
     }
-    #expect(refusal?.reason == "R1 is in two groups")
+    #expect(error?.reason == "R1 is in two groups")
   }
 }

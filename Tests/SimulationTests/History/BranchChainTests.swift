@@ -25,12 +25,14 @@ import Testing
     let history = try chain(count, every: steps)
     #expect(history.branches.count == count + 1)
     for step in stride(from: 0, through: history.end, by: 50) {
-      #expect(step - history.snapshot(atOrBefore: step).step < 3 * History.stride)
+      #expect(step - history.snapshot(atOrBefore: step).step < 3 * History.snapshotInterval)
     }
   }
 
   @Test(arguments: [(1, 600), (2, 1_023), (12, 300)])
-  func `going back by a duration finds the right step across a chain of branches`(count: Int, steps: Int) throws {
+  func `going back by a duration finds the right step across a chain of branches`(
+    count: Int, steps: Int
+  ) throws {
     let history = try chain(count, every: steps)
     var walker = history
     walker.seek(0)
@@ -48,16 +50,18 @@ import Testing
     }
   }
 
-  @Test func `searching for a navigation target across branches matches a step-by-step scan`() throws {
+  @Test func `searching for a navigation target across branches matches a step-by-step scan`()
+    throws
+  {
     var history = try chain(12, every: 150)
-    for landmark: NavigationTarget in [.fault, .checkpoint, .timeout, .view] {
-      let marked = (1...history.end).filter { history.marks(of: $0).isLandmark(landmark) }
+    for target: NavigationTarget in [.fault, .checkpoint, .timeout, .view] {
+      let marked = (1...history.end).filter { history.marks(of: $0).matches(target) }
       for step in stride(from: 1, through: history.end, by: 67) {
         history.seek(step)
-        let found = history.find(landmark, in: 1..<step, isLast: true)
-        #expect(found == marked.last { $0 < step }, "\(landmark) before step \(step)")
-        let next = history.find(landmark, in: (step + 1)..<(history.end + 1), isLast: false)
-        #expect(next == marked.first { $0 > step }, "\(landmark) after step \(step)")
+        let found = history.find(target, in: 1..<step, isLast: true)
+        #expect(found == marked.last { $0 < step }, "\(target) before step \(step)")
+        let next = history.find(target, in: (step + 1)..<(history.end + 1), isLast: false)
+        #expect(next == marked.first { $0 > step }, "\(target) after step \(step)")
       }
     }
   }

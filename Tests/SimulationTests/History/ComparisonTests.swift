@@ -26,8 +26,8 @@ import Testing
     }
     let moments = Comparison.moments(history, branches: 0, 1, after: 0)
     #expect(moments.left.step == 20 && moments.right.step == 20)
-    let parting = Comparison(history, moments.left, moments.right)
-    #expect(parting.parting == 20 && parting.isEqual)
+    let atFork = Comparison(history, moments.left, moments.right)
+    #expect(atFork.lastCommonStep == 20 && atFork.isEqual)
   }
 
   @Test func `one step after the fork, the comparison shows the crash but equal views and values`()
@@ -39,8 +39,8 @@ import Testing
     #expect(!comparison.isEqual)
     let crashed = comparison.replicas[r2.index]
     #expect(!crashed.left.isCrashed && crashed.right.isCrashed && crashed.differs(\.isCrashed))
-    for side in comparison.replicas {
-      #expect(!side.differs(\.view) && !side.differs(\.values) && !side.differs(\.low))
+    for pair in comparison.replicas {
+      #expect(!pair.differs(\.view) && !pair.differs(\.values) && !pair.differs(\.low))
     }
   }
 
@@ -52,23 +52,23 @@ import Testing
     for (moment, isLeft) in [(moments.left, true), (moments.right, false)] {
       #expect(moment.step <= history.branches[moment.branch].end)
       let world = history.world(at: moment)
-      for (side, replica) in zip(comparison.replicas, world.replicas) {
-        let facts = isLeft ? side.left : side.right
+      for (pair, replica) in zip(comparison.replicas, world.replicas) {
+        let facts = isLeft ? pair.left : pair.right
         #expect(facts.id == replica.id && facts.view == replica.view)
         #expect(facts.executed == replica.lastExecuted && facts.isActive == replica.isActive)
         #expect(facts.low == replica.low && facts.high == replica.high)
         #expect(facts.isCrashed == world.isCrashed(replica.id))
         #expect(facts.values.map(\.value) == replica.state.store.entries.map(\.value))
         #expect(facts.state == replica.state.digest)
-        for number in facts.numbers {
-          let slot = try #require(replica.log[number.sequence])
-          #expect(number.phase == slot.phase(in: world.settings))
-          #expect(number.digest == slot.prePrepare?.digest)
-          #expect(number.isExecuted == (number.sequence <= replica.lastExecuted))
+        for slotFacts in facts.slots {
+          let slot = try #require(replica.log[slotFacts.sequence])
+          #expect(slotFacts.phase == slot.phase(in: world.settings))
+          #expect(slotFacts.digest == slot.prePrepare?.digest)
+          #expect(slotFacts.isExecuted == (slotFacts.sequence <= replica.lastExecuted))
         }
       }
-      for (side, client) in zip(comparison.clients, world.clients) {
-        let facts = isLeft ? side.left : side.right
+      for (pair, client) in zip(comparison.clients, world.clients) {
+        let facts = isLeft ? pair.left : pair.right
         #expect(facts.outstanding == client.outstanding && facts.retries == client.retries)
         #expect(facts.result == client.accepted?.result)
       }
@@ -80,10 +80,12 @@ import Testing
   @Test func `swapping the two sides mirrors the comparison`() throws {
     let history = try Self.history()
     let moments = Comparison.moments(history, branches: 0, 1, after: nil)
-    let one = Comparison(history, moments.left, moments.right)
-    let other = Comparison(history, moments.right, moments.left)
-    #expect(one.parting == other.parting && one.summaries.left == other.summaries.right)
-    #expect(one.replicas.map(\.left) == other.replicas.map(\.right))
+    let original = Comparison(history, moments.left, moments.right)
+    let swapped = Comparison(history, moments.right, moments.left)
+    #expect(
+      original.lastCommonStep == swapped.lastCommonStep
+        && original.summaries.left == swapped.summaries.right)
+    #expect(original.replicas.map(\.left) == swapped.replicas.map(\.right))
   }
 
   @Test func `the marks of a range of steps are the union of each step's marks`()
@@ -91,17 +93,17 @@ import Testing
   {
     let history = try Self.history()
     for branch in history.branches.indices {
-      let line = history.line(of: branch)
-      var there = history
-      there.go(to: branch)
-      let end = there.end
+      let line = history.path(of: branch)
+      var onBranch = history
+      onBranch.go(to: branch)
+      let end = onBranch.end
       for (first, last) in [(0, end), (1, 1), (15, 25), (60, 130), (63, 64), (end, end)] {
         let range = first...min(max(last, first), end)
-        let byHand = range.reduce(into: StepMarks()) { $0.formUnion(there.marks(of: $1)) }
-        #expect(history.marks(in: range, along: line) == byHand, "\(range) of branch \(branch)")
+        let expected = range.reduce(into: StepMarks()) { $0.formUnion(onBranch.marks(of: $1)) }
+        #expect(history.marks(in: range, along: line) == expected, "\(range) of branch \(branch)")
       }
     }
-    #expect(history.forks(along: history.line(of: 0)) == [20])
-    #expect(history.forks(along: history.line(of: 1)) == [20])
+    #expect(history.forks(along: history.path(of: 0)) == [20])
+    #expect(history.forks(along: history.path(of: 1)) == [20])
   }
 }

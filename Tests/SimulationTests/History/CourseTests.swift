@@ -14,7 +14,7 @@ import Testing
 
   /// Returns a history with a primary crash, a view change and checkpoints, plus a branch that
   /// forks before the crash.
-  private func story(_ seed: UInt64) throws -> History {
+  private func makeHistory(_ seed: UInt64) throws -> History {
     var settings = Settings()
     settings.checkpointInterval = 2
     settings.logSize = 4
@@ -35,55 +35,57 @@ import Testing
 
   /// Returns the changes of each watch expression, newest first, found by evaluating it at every
   /// step.
-  private func plain(_ history: History) -> [[String]] {
+  private func referenceChanges(_ history: History) -> [[String]] {
     var changes = [[String]](repeating: [], count: Self.watchExpressions.count)
     var last = [WatchExpression.Value?](repeating: nil, count: Self.watchExpressions.count)
     // Visit the steps in order, because seeking to an arbitrary step replays the steps that lead to
     // it.
-    var line = history
+    var cursor = history
     for step in 0...history.step {
-      line.seek(step)
-      let world = line.world
-      for (place, watchExpression) in Self.watchExpressions.enumerated() {
+      cursor.seek(step)
+      let world = cursor.world
+      for (index, watchExpression) in Self.watchExpressions.enumerated() {
         let value = world.value(of: watchExpression)
-        if value != last[place] {
-          changes[place].append("\(step) \(world.now.microseconds) \(value)")
+        if value != last[index] {
+          changes[index].append("\(step) \(world.now.microseconds) \(value)")
         }
-        last[place] = value
+        last[index] = value
       }
     }
     return changes.map { $0.reversed() }
   }
 
   @Test(arguments: [1, 2, 3] as [UInt64])
-  func `the recorded changes of a watched value are correct on any branch and step`(seed: UInt64) throws {
-    var history = try story(seed)
-    var course = WatchHistory(Self.watchExpressions)
+  func `the recorded changes of a watched value are correct on any branch and step`(seed: UInt64)
+    throws
+  {
+    var history = try makeHistory(seed)
+    var watchHistory = WatchHistory(Self.watchExpressions)
     var changes = 0
-    for (branch, share) in [(1, 1), (1, 2), (0, 1), (0, 3), (1, 1)] {
-      history.go(to: branch, step: history.branches[branch].end / share)
-      course.follow(history)
-      #expect(course.known(of: history) >= history.step)
-      let plain = plain(history)
-      for (place, watchExpression) in Self.watchExpressions.enumerated() {
-        let told = course.past(of: place, in: history).map {
+    for (branch, divisor) in [(1, 1), (1, 2), (0, 1), (0, 3), (1, 1)] {
+      history.go(to: branch, step: history.branches[branch].end / divisor)
+      watchHistory.follow(history)
+      #expect(watchHistory.lastVisitedStep(in: history) >= history.step)
+      let expected = referenceChanges(history)
+      for (index, watchExpression) in Self.watchExpressions.enumerated() {
+        let recorded = watchHistory.pastValues(of: index, in: history).map {
           "\($0.step) \($0.time.microseconds) \($0.value)"
         }
-        #expect(told == plain[place], "\(watchExpression) on branch \(branch)")
-        changes += told.count - 1
+        #expect(recorded == expected[index], "\(watchExpression) on branch \(branch)")
+        changes += recorded.count - 1
       }
     }
     #expect(changes > 100)
   }
 
   @Test func `navigation finds the previous and next change of a watched value`() throws {
-    var history = try story(4)
+    var history = try makeHistory(4)
     history.go(to: 0)
     history.seek(history.end)
     var compared = 0
-    for (watchExpression, plain) in zip(Self.watchExpressions, plain(history)) {
+    for (watchExpression, expected) in zip(Self.watchExpressions, referenceChanges(history)) {
       history.seek(history.end)
-      let changes = plain.dropLast().compactMap {
+      let changes = expected.dropLast().compactMap {
         $0.split(separator: " ").first.flatMap { Int($0) }
       }
       for step in changes where step < history.end {

@@ -5,7 +5,7 @@ import Testing
 
 /// A history's memory use must grow only with its steps and branches.
 @Suite struct `Memory use of a history` {
-  private func history(steps: Int, limit: Int = History.ordinaryLimit) throws -> History {
+  private func history(steps: Int, limit: Int = History.defaultLimit) throws -> History {
     var history = History(Configuration(scheme: .ideal), limit: limit)
     try history.perform(.load(every: .milliseconds(300)))
     try history.perform(.forward(steps - 1))
@@ -13,29 +13,29 @@ import Testing
   }
 
   @Test func `a history without a past runs identically and stores no steps`() throws {
-    let known = try history(steps: 12_000)
+    let fullHistory = try history(steps: 12_000)
     let observations: [World.Records] = [.everything, .everything.subtracting(.memory)]
     for observing in observations {
-      var history = History(withoutPast: known.world.configuration, observing: observing)
-      var traceEvents = 0
-      try history.perform(.load(every: .milliseconds(300))) { traceEvents += $0.count }
-      for _ in 1..<12_000 { try history.perform(.step) { traceEvents += $0.count } }
-      #expect(history.step == known.step && history.world.now == known.world.now)
-      var told = 0
-      known.visit(1...known.end) { told += $0.count }
-      #expect(traceEvents == told)
-      #expect(history.recent.isEmpty && history.branches.map(\.actions.count) == [0])
+      var history = History(withoutPast: fullHistory.world.configuration, observing: observing)
+      var eventCount = 0
+      try history.perform(.load(every: .milliseconds(300))) { eventCount += $0.count }
+      for _ in 1..<12_000 { try history.perform(.step) { eventCount += $0.count } }
+      #expect(history.step == fullHistory.step && history.world.now == fullHistory.world.now)
+      var expectedEventCount = 0
+      fullHistory.visit(1...fullHistory.end) { expectedEventCount += $0.count }
+      #expect(eventCount == expectedEventCount)
+      #expect(history.recentEvents.isEmpty && history.branches.map(\.actions.count) == [0])
       guard !observing.contains(.memory) else {
-        #expect(history.world == known.world)
+        #expect(history.world == fullHistory.world)
         continue
       }
       let world = history.world
-      #expect(world.letters.isEmpty)
+      #expect(world.requestLabels.isEmpty)
       #expect(world.runRecord.requests.allSatisfy { $0.isEmpty })
       #expect(world.runRecord.acceptedResults.allSatisfy { $0.isEmpty })
       #expect(world.invariantChecker.service.requestLogs.allSatisfy { $0.entries.count < 200 })
-      #expect(world.invariantChecker.phaseRecords.numbers(above: 0).count < 200)
-      #expect(known.world.invariantChecker.phaseRecords.numbers(above: 0).count > 300)
+      #expect(world.invariantChecker.phaseRecords.sequenceNumbers(above: 0).count < 200)
+      #expect(fullHistory.world.invariantChecker.phaseRecords.sequenceNumbers(above: 0).count > 300)
     }
   }
 
@@ -65,30 +65,31 @@ import Testing
     #expect(store["count"].flatMap(Int.init) ?? 0 > 300)
   }
 
-  @Test func `short branches store no snapshots and count towards the history limit`() throws
-  {
+  @Test func `short branches store no snapshots and count towards the history limit`() throws {
     // The branches fork just before a step at which a snapshot is taken.
-    let fork = 2 * History.stride - 2
+    let fork = 2 * History.snapshotInterval - 2
     var history = try history(steps: 2_500, limit: 4_000)
-    let worlds = history.branches[0].snapshots.count
-    var opened = 0
-    let free = history.limit - history.stepCount
+    let snapshotCount = history.branches[0].snapshots.count
+    var branchCount = 0
+    let remainingSteps = history.limit - history.stepCount
     while true {
       history.go(to: 0, step: fork)
       do throws(CommandError) {
-        try history.perform(.delay(LinkPattern(from: nil, to: nil), by: .milliseconds(opened + 1)))
-        opened += 1
-        if opened % 50 == 0 { try history.perform(.forward(3)) }
+        try history.perform(
+          .delay(LinkPattern(from: nil, to: nil), by: .milliseconds(branchCount + 1)))
+        branchCount += 1
+        if branchCount % 50 == 0 { try history.perform(.forward(3)) }
       } catch {
         #expect(error.reason.contains("the history has reached its limit"))
         break
       }
     }
-    #expect(opened > 100 && opened <= free / Branch.weight)
-    #expect(history.branches.map(\.snapshots.count).reduce(0, +) == worlds)
+    #expect(branchCount > 100 && branchCount <= remainingSteps / Branch.overheadInSteps)
+    #expect(history.branches.map(\.snapshots.count).reduce(0, +) == snapshotCount)
     // Each branch has a unique name for look-up, and repeating its first command re-enters the
     // branch.
-    #expect(history.branches[1...].map(\.name) == ["delay"] + (2...opened).map { "delay-\($0)" })
+    #expect(
+      history.branches[1...].map(\.name) == ["delay"] + (2...branchCount).map { "delay-\($0)" })
     #expect(history.index(named: "DELAY-77") == 77)
     history.go(to: 0, step: fork)
     try history.perform(.delay(LinkPattern(from: nil, to: nil), by: .milliseconds(77)))
@@ -108,7 +109,7 @@ import Testing
     for fork in [1_000, 1_500, 1_600] {
       history.go(to: 0, step: fork)
       try history.perform(.crash(r1))
-      let mine = history.branch
+      let newBranch = history.branch
       var worlds: [World] = []
       while history.step < fork + 2_200 {
         try history.perform(.step)
@@ -116,10 +117,11 @@ import Testing
       }
       history.go(to: 0)
       for world in worlds {
-        #expect(history.world(at: Moment(branch: mine, step: world.step)) == world)
+        #expect(history.world(at: Moment(branch: newBranch, step: world.step)) == world)
       }
-      let multiples = (fork + 2_200) / History.stride - (fork + 511) / History.stride
-      #expect(history.branches[mine].snapshots.count == multiples)
+      let expectedSnapshotCount =
+        (fork + 2_200) / History.snapshotInterval - (fork + 511) / History.snapshotInterval
+      #expect(history.branches[newBranch].snapshots.count == expectedSnapshotCount)
     }
   }
 }

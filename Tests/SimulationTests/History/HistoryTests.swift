@@ -3,7 +3,7 @@ import Simulation
 import Testing
 
 @Suite struct `History branches, limits, notes and breakpoints` {
-  private func story(limit: Int = History.ordinaryLimit) throws -> History {
+  private func makeHistory(limit: Int = History.defaultLimit) throws -> History {
     var history = History(Configuration(seed: 7, scheme: .ideal), limit: limit)
     try history.perform(.request(alice, .append(key: "x", value: "a")))
     try history.perform(.run(.seconds(1)))
@@ -15,7 +15,7 @@ import Testing
   // MARK: Branches
 
   @Test func `each branch gets a unique name derived from its first command`() throws {
-    var history = try story()
+    var history = try makeHistory()
     try history.perform(.goTo(step: 3, branch: nil))
     try history.perform(.crash(r2))
     try history.perform(.goTo(step: 5, branch: "main"))
@@ -37,9 +37,8 @@ import Testing
     ) { try history.perform(.goTo(step: nil, branch: "drop-9")) }
   }
 
-  @Test func `repeating a command at the same step re-enters its existing branch`() throws
-  {
-    var history = try story()
+  @Test func `repeating a command at the same step re-enters its existing branch`() throws {
+    var history = try makeHistory()
     history.seek(4)
     try history.perform(.crash(r0))
     try history.perform(.run(.seconds(3)))
@@ -48,8 +47,8 @@ import Testing
     try history.perform(.crash(r1))
     #expect(names(history) == ["main", "crash-R0", "crash-R1"])
     // Try it from the main branch, and from a sibling branch that forked at the same step.
-    for line in [0, 2] {
-      history.go(to: line, step: 4)
+    for branch in [0, 2] {
+      history.go(to: branch, step: 4)
       try history.perform(.crash(r0))
       #expect(history.branch == 1 && history.step == 5 && history.end == end)
     }
@@ -64,7 +63,7 @@ import Testing
   }
 
   @Test func `the last common step of two branches is the step where they diverge`() throws {
-    var history = try story()
+    var history = try makeHistory()
     history.seek(6)
     try history.perform(.crash(r0))
     try history.perform(.run(.seconds(1)))
@@ -77,17 +76,19 @@ import Testing
     #expect(history.lastCommonStep(2, 0) == 6)
     #expect(history.lastCommonStep(3, 2) == 2)
     #expect(history.lastCommonStep(2, 2) == history.branches[2].end)
-    for (one, other) in [(0, 1), (1, 2), (2, 0), (3, 2)] {
-      let step = history.lastCommonStep(one, other)
-      let worlds = [one, other].map { branch in
+    for (first, second) in [(0, 1), (1, 2), (2, 0), (3, 2)] {
+      let step = history.lastCommonStep(first, second)
+      let worlds = [first, second].map { branch in
         (0...1).map { history.world(at: Moment(branch: branch, step: step + $0)) }
       }
       #expect(worlds[0][0] == worlds[1][0] && worlds[0][1] != worlds[1][1])
     }
   }
 
-  @Test func `a branch summary reports the highest view, last execution and violation count`() throws {
-    var history = try story()
+  @Test func `a branch summary reports the highest view, last execution and violation count`()
+    throws
+  {
+    var history = try makeHistory()
     #expect(history.summary(of: 0).view == View(0) && history.summary(of: 0).executed == n1)
     history.seek(1)
     try history.perform(.crash(r0))
@@ -101,7 +102,7 @@ import Testing
   @Test func `deleting a branch deletes its descendants and no other branch`()
     throws
   {
-    var history = try story()
+    var history = try makeHistory()
     let count = history.stepCount
     history.seek(4)
     try history.perform(.crash(r0))
@@ -117,10 +118,10 @@ import Testing
     history.go(to: 0, step: 6)
     try history.perform(.crash(r3))
     try history.perform(.run(.seconds(1)))
-    let kept = history.world
+    let worldBefore = history.world
     try history.perform(.forget("crash-R0"))
     #expect(names(history) == ["main", "crash-R3"] && history.branch == 1)
-    #expect(history.world == kept && history.world(at: history.end) == kept)
+    #expect(history.world == worldBefore && history.world(at: history.end) == worldBefore)
     #expect(history.stepCount == count + history.end - 6)
     #expect(
       throws: CommandError(
@@ -133,43 +134,43 @@ import Testing
   // MARK: Limits
 
   @Test func `a full history rejects new steps until a branch is deleted`() throws {
-    var history = try story(limit: 40)
-    let first = history.end
-    try #require(first < 40)
+    var history = try makeHistory(limit: 40)
+    let mainLength = history.end
+    try #require(mainLength < 40)
     history.seek(4)
     try history.perform(.crash(r0))
-    let full = CommandError(
+    let limitError = CommandError(
       "the history has reached its limit of 40 steps",
       help:
         "delete a branch with `forget`, or save the session and reopen it with a larger --history-limit"
     )
-    #expect(throws: full) { try history.perform(.run(.seconds(30))) }
-    #expect(history.stepCount == 40 - Branch.weight)
-    let here = history.world
-    #expect(throws: full) { try history.perform(.crash(r1)) }
-    #expect(history.world == here)
+    #expect(throws: limitError) { try history.perform(.run(.seconds(30))) }
+    #expect(history.stepCount == 40 - Branch.overheadInSteps)
+    let worldAtLimit = history.world
+    #expect(throws: limitError) { try history.perform(.crash(r1)) }
+    #expect(history.world == worldAtLimit)
     // Steps that are already recorded can still be visited.
     history.go(to: 0, step: 2)
     try history.perform(.step)
     #expect(history.step == 3 && history.branch == 0)
     try history.perform(.forget("crash-R0"))
     try history.perform(.crash(r1))
-    #expect(history.stepCount == first + 1)
+    #expect(history.stepCount == mainLength + 1)
   }
 
   @Test func `running until an unreachable condition stops at the event limit`() throws {
-    var history = try story()
+    var history = try makeHistory()
     try history.perform(.load(every: .milliseconds(40)))
     let step = history.step
     let tooMany = CommandError(
       "the condition did not become true within 100000 events",
       help: "use `within` to allow more time")
     #expect(throws: tooMany) { try history.perform(.runUntil(.violated(nil), within: nil)) }
-    #expect(history.step == step + World.patienceInEvents)
+    #expect(history.step == step + World.defaultRunEventLimit)
   }
 
   @Test func `a time limit of less than a second is reported as it was given`() throws {
-    var history = try story()
+    var history = try makeHistory()
     try history.perform(.load(every: .milliseconds(40)))
     let tooLate = CommandError(
       "the condition did not become true within 500 ms of simulated time",
@@ -182,7 +183,7 @@ import Testing
   // MARK: Notes
 
   @Test func `a note is visible on every branch that contains its step`() throws {
-    var history = try story()
+    var history = try makeHistory()
     history.seek(5)
     try history.perform(.note("here it begins"))
     try history.perform(.goTo(step: 8, branch: nil))
@@ -208,28 +209,28 @@ import Testing
   // MARK: Breakpoints
 
   @Test func `a breakpoint stops forward and backward runs at the same step`() throws {
-    var history = try story()
+    var history = try makeHistory()
     let prepared = Condition.phase(.prepared, n1, nil, .replica(r1))
     let executed = Condition.executed(n1, nil, .anyCorrect)
-    let places = [prepared, executed].map { condition in
+    let steps = [prepared, executed].map { condition in
       (0...history.end).first { history.world(at: $0).holds(condition) }
     }
-    let (first, second) = (try #require(places[0]), try #require(places[1]))
+    let (first, second) = (try #require(steps[0]), try #require(steps[1]))
     try #require(0 < first && first < second)
     try history.perform(.breakAt(prepared))
     try history.perform(.breakAt(executed))
     try history.perform(.breakAt(prepared))
     #expect(history.breakpoints == [prepared, executed])
     history.seek(1)
-    for place in [first, second] {
+    for step in [first, second] {
       try history.perform(.run(.seconds(1)))
-      #expect(history.step == place && history.stoppedAt != nil)
+      #expect(history.step == step && history.stoppedAt != nil)
     }
     try history.perform(.goTo(step: nil, branch: nil))
     #expect(history.stoppedAt == nil)
-    for (place, condition) in [(second, executed), (first, prepared)] {
+    for (step, condition) in [(second, executed), (first, prepared)] {
       try history.perform(.backFor(.seconds(9)))
-      #expect(history.step == place && history.stoppedAt == condition)
+      #expect(history.step == step && history.stoppedAt == condition)
     }
     try history.perform(.backFor(.seconds(9)))
     // Step 1 is the last step at time zero, because the request was made immediately.
@@ -253,7 +254,7 @@ import Testing
   @Test func `running forward from a past step creates no new branch`()
     throws
   {
-    var history = try story()
+    var history = try makeHistory()
     history.seek(2)
     try history.perform(.run(.milliseconds(1)))
     #expect(history.branches.count == 1)
@@ -262,7 +263,7 @@ import Testing
   }
 
   @Test func `navigating to an unreachable step gives a specific error`() throws {
-    var history = try story()
+    var history = try makeHistory()
     let end = history.end
     #expect(
       throws: CommandError(
@@ -291,12 +292,12 @@ import Testing
   }
 
   @Test func `navigation finds every event at a replica, forwards and backwards`() throws {
-    var history = try story()
-    var forwards: [Int] = []
+    var history = try makeHistory()
+    var stepsFound: [Int] = []
     history.seek(0)
     while (try? history.perform(.next(.at(r3)))) != nil, history.step <= history.end {
-      forwards.append(history.step)
-      if forwards.count > 200 { break }
+      stepsFound.append(history.step)
+      if stepsFound.count > 200 { break }
     }
     let expected = (1...history.end).filter { step in
       history.traceEvents(of: step).contains { traceEvent in
@@ -305,10 +306,10 @@ import Testing
         return false
       }
     }
-    #expect(forwards == expected && !expected.isEmpty)
+    #expect(stepsFound == expected && !expected.isEmpty)
     history.seek(history.end)
-    if forwards.last == history.end { forwards.removeLast() }
-    for step in forwards.reversed() {
+    if stepsFound.last == history.end { stepsFound.removeLast() }
+    for step in stepsFound.reversed() {
       try history.perform(.previous(.at(r3)))
       #expect(history.step == step)
     }

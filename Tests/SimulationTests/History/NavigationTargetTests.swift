@@ -7,7 +7,7 @@ import Testing
 @Suite struct `Navigating to significant events` {
   /// Returns a history with lossy links, a crash and a restart, which contains many retransmissions
   /// and duplicates.
-  private func storm(_ seed: UInt64) throws -> History {
+  private func lossyHistory(_ seed: UInt64) throws -> History {
     var history = History(Configuration(seed: seed, scheme: .ideal))
     try history.perform(.load(every: .milliseconds(300)))
     try history.perform(.lose(LinkPattern(from: nil, to: nil), percent: 25))
@@ -19,10 +19,10 @@ import Testing
     return history
   }
 
-  private func matters(_ traceEvent: TraceEvent) -> Bool {
-    switch traceEvent.kind.ofEither {
-    case .receive(_, _, _, _, let finding), .observed(_, .judgedLater(_, let finding)):
-      finding.verdict == .refused
+  private func isSignificant(_ traceEvent: TraceEvent) -> Bool {
+    switch traceEvent.kind.unwrappingTwin {
+    case .receive(_, _, _, _, let result), .observed(_, .judgedLater(_, let result)):
+      result.verdict == .refused
     case .observed(_, .view), .observed(_, .stable), .observed(_, .transferred), .violation, .crash,
       .restart, .fault:
       true
@@ -33,15 +33,15 @@ import Testing
 
   @Test(arguments: [1, 2, 3, 4] as [UInt64])
   func `jumping to the next event skips retransmissions and duplicates`(seed: UInt64) throws {
-    var history = try storm(seed)
+    var history = try lossyHistory(seed)
     let end = history.end
-    var (passed, expected) = (0, [Int]())
+    var (skippedTimers, expected) = (0, [Int]())
     for step in 1...end {
       let traceEvents = history.traceEvents(of: step)
-      if traceEvents.contains(where: matters) {
+      if traceEvents.contains(where: isSignificant) {
         expected.append(step)
       } else if case .timerFired? = traceEvents.first?.kind {
-        passed += 1
+        skippedTimers += 1
       }
     }
     history.seek(0)
@@ -50,49 +50,51 @@ import Testing
       found.append(history.step)
     }
     #expect(found == expected)
-    #expect(passed > 5 && !expected.isEmpty)
+    #expect(skippedTimers > 5 && !expected.isEmpty)
   }
 
   @Test func `a failed forward search leaves the history unchanged`() throws {
-    var history = try storm(5)
+    var history = try lossyHistory(5)
     let before = history
-    let never = Condition.time(Instant(microseconds: 900_000_000_000))
+    let unreachable = Condition.time(Instant(microseconds: 900_000_000_000))
     for search in [
       ResumableOperation(.next(.violation)),
       ResumableOperation(.next(.change(WatchExpression(r1, .value(key: "none"))))),
-      ResumableOperation(from: history, toOneOf: [never]),
+      ResumableOperation(from: history, toOneOf: [unreachable]),
     ] {
       var search = search
       #expect(
         throws: CommandError(
-          "no matching event occurs within the next \(TimeCommand.farthest) events")
+          "no matching event occurs within the next \(TimeCommand.forwardSearchLimit) events")
       ) {
         try search.finish(in: &history)
       }
       #expect(history.step == before.step && history.end == before.end)
       #expect(history.stepCount == before.stepCount && history.world == before.world)
-      #expect(history.recent == before.recent && history.branches.count == before.branches.count)
+      #expect(
+        history.recentEvents == before.recentEvents
+          && history.branches.count == before.branches.count)
     }
   }
 
   @Test(arguments: 0..<4)
   func `the correct replicas are exactly those that do not count towards f`(part: Int) throws {
     for seed in Seeds.part(part, of: 4, outOf: 8) {
-      var history = try storm(seed)
+      var history = try lossyHistory(seed)
       try history.perform(.silence(ReplicaID(Int(seed % 4))))
       try history.perform(.crash(ReplicaID(Int((seed + 1) % 4))))
       for step in stride(from: 0, through: history.end, by: 37) + [history.end] {
         let world = history.world(at: step)
         let faulty = world.guarantee.faults.map(\.replica)
-        let running = world.cluster.replicas.filter { !faulty.contains($0) }
-        #expect(world.correct == running && world.faultCount == faulty.count)
+        let correct = world.cluster.replicas.filter { !faulty.contains($0) }
+        #expect(world.correct == correct && world.faultCount == faulty.count)
         for replica in world.cluster.replicas {
           #expect(world.holds(.faulty(replica)) == faulty.contains(replica))
         }
         for view in 0..<3 {
           let view = View(view)
-          let all = running.allSatisfy { world.holds(.view(view, .replica($0))) }
-          #expect(world.holds(.view(view, .allCorrect)) == (all && !running.isEmpty))
+          let allInView = correct.allSatisfy { world.holds(.view(view, .replica($0))) }
+          #expect(world.holds(.view(view, .allCorrect)) == (allInView && !correct.isEmpty))
         }
       }
     }

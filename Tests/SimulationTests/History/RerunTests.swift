@@ -3,7 +3,7 @@ import Simulation
 import Testing
 
 @Suite struct `Running again over recorded steps` {
-  private func start() throws -> History {
+  private func historyWithOneRequest() throws -> History {
     var history = History(Configuration(seed: 7, scheme: .ideal))
     try history.perform(.request(alice, .append(key: "x", value: "a")))
     return history
@@ -12,15 +12,15 @@ import Testing
   /// Returns a history with one request and two runs of 130 ms.
   ///
   /// Each run ends between two events, which adds a step that only advances the clock.
-  private func story() throws -> History {
-    var history = try start()
+  private func historyWithTwoRuns() throws -> History {
+    var history = try historyWithOneRequest()
     try history.perform(.run(.milliseconds(130)))
     try history.perform(.run(.milliseconds(130)))
     return history
   }
 
   @Test func `one long run reuses the steps of two short runs without branching`() throws {
-    var history = try story()
+    var history = try historyWithTwoRuns()
     let (end, world) = (history.end, history.world)
     history.seek(1)
     try history.perform(.run(.milliseconds(260)))
@@ -37,87 +37,92 @@ import Testing
 
   @Test func `a breakpoint at the end of a short run stops a long one, in both directions`() throws
   {
-    var history = try story()
+    var history = try historyWithTwoRuns()
     let pause = Condition.time(Instant(microseconds: 130_000))
-    let place = try #require((0...history.end).first { history.world(at: $0).holds(pause) })
-    #expect(history.world(at: place).now == Instant(microseconds: 130_000))
+    let expectedStep = try #require((0...history.end).first { history.world(at: $0).holds(pause) })
+    #expect(history.world(at: expectedStep).now == Instant(microseconds: 130_000))
     try history.perform(.breakAt(pause))
     history.seek(1)
     try history.perform(.run(.milliseconds(260)))
-    #expect(history.step == place && history.stoppedAt == pause)
+    #expect(history.step == expectedStep && history.stoppedAt == pause)
     try history.perform(.goTo(step: nil, branch: nil))
     try history.perform(.backFor(.milliseconds(260)))
-    #expect(history.step == place && history.stoppedAt == pause)
+    #expect(history.step == expectedStep && history.stoppedAt == pause)
   }
 
-  @Test func `a run until an unreachable condition stops at a breakpoint in both directions`() throws {
-    var history = try story()
-    let never = Condition.crashed(r3)
-    let prepared = Condition.phase(.prePrepared, n1, nil, .replica(r1))
-    let place = try #require((0...history.end).first { history.world(at: $0).holds(prepared) })
-    try #require(1 < place && place < history.end)
-    try history.perform(.breakAt(prepared))
+  @Test func `a run until an unreachable condition stops at a breakpoint in both directions`()
+    throws
+  {
+    var history = try historyWithTwoRuns()
+    let unreachable = Condition.crashed(r3)
+    let prePrepared = Condition.phase(.prePrepared, n1, nil, .replica(r1))
+    let expectedStep = try #require(
+      (0...history.end).first { history.world(at: $0).holds(prePrepared) })
+    try #require(1 < expectedStep && expectedStep < history.end)
+    try history.perform(.breakAt(prePrepared))
     history.seek(1)
-    try history.perform(.runUntil(never, within: .seconds(1)))
-    #expect(history.step == place && history.stoppedAt == prepared)
+    try history.perform(.runUntil(unreachable, within: .seconds(1)))
+    #expect(history.step == expectedStep && history.stoppedAt == prePrepared)
     history.seek(history.end)
-    try history.perform(.backUntil(never))
-    #expect(history.step == place && history.stoppedAt == prepared)
+    try history.perform(.backUntil(unreachable))
+    #expect(history.step == expectedStep && history.stoppedAt == prePrepared)
     // If the run's condition and a breakpoint become true at the same step, the breakpoint is
     // reported in both directions.
     history.seek(1)
-    try history.perform(.runUntil(prepared, within: .seconds(1)))
-    #expect(history.step == place && history.stoppedAt == prepared)
+    try history.perform(.runUntil(prePrepared, within: .seconds(1)))
+    #expect(history.step == expectedStep && history.stoppedAt == prePrepared)
     history.seek(history.end)
-    try history.perform(.backUntil(prepared))
-    #expect(history.step == place && history.stoppedAt == prepared)
+    try history.perform(.backUntil(prePrepared))
+    #expect(history.step == expectedStep && history.stoppedAt == prePrepared)
     // Neither the condition nor the breakpoint becomes true at any earlier step.
-    #expect(throws: CommandError("the condition did not become true before step \(place)")) {
-      try history.perform(.backUntil(never))
+    #expect(throws: CommandError("the condition did not become true before step \(expectedStep)")) {
+      try history.perform(.backUntil(unreachable))
     }
-    #expect(history.step == place && history.stoppedAt == nil)
+    #expect(history.step == expectedStep && history.stoppedAt == nil)
   }
 
   @Test func `searching for the next note or fault does not extend the simulation`() throws {
-    var history = try start()
+    var history = try historyWithOneRequest()
     try history.perform(.load(every: .milliseconds(100)))
     try history.perform(.note("here"))
     try history.perform(.crash(r3))
     try history.perform(.forward(4))
     let (end, world) = (history.end, history.world)
-    for (landmark, known, help) in [
+    for (target, expectedStep, help) in [
       (NavigationTarget.note, 2, "add a note with `note \"here\"`"),
       (.fault, 3, "inject a fault with a command such as `crash R2`"),
     ] {
       history.seek(0)
-      try history.perform(.next(landmark))
-      #expect(history.step == known)
+      try history.perform(.next(target))
+      #expect(history.step == expectedStep)
       history.seek(end)
       #expect(
         throws: CommandError("no matching event occurs between here and step \(end)", help: help)
       ) {
-        try history.perform(.next(landmark))
+        try history.perform(.next(target))
       }
       #expect(history.end == end && history.world == world)
     }
   }
 
   @Test func `a backward search does not look before its earliest step`() throws {
-    var history = try start()
+    var history = try historyWithOneRequest()
     try history.perform(.load(every: .milliseconds(50)))
-    try history.perform(.forward(2 * History.stride + 100))
+    try history.perform(.forward(2 * History.snapshotInterval + 100))
     let end = history.end
     let conditions = [1, 2].map { Condition.executed(SequenceNumber($0), nil, .anyCorrect) }
-    let place = try #require(
+    let expectedStep = try #require(
       history.latestMoment(becoming: conditions, before: end)?.step)
-    for (earliest, found) in [(0, place), (place, place), (place + 1, nil), (end, nil)] {
+    for (earliest, expected) in [
+      (0, expectedStep), (expectedStep, expectedStep), (expectedStep + 1, nil), (end, nil),
+    ] {
       let moment = history.latestMoment(becoming: conditions, before: end, from: earliest)
-      #expect(moment?.step == found, "from \(earliest)")
+      #expect(moment?.step == expected, "from \(earliest)")
     }
   }
 
   @Test func `a comparison far past the fork is clamped to the end of each branch`() throws {
-    var history = try story()
+    var history = try historyWithTwoRuns()
     history.seek(3)
     try history.perform(.crash(r2))
     for steps in [Int.max, .max - 3, 1_000_000] {

@@ -8,8 +8,8 @@ import Testing
   /// An operation of a recorded history, with the times of its invocation and acceptance.
   private struct Call {
     let request: Request
-    let sent: Int
-    var computed: String?
+    let sentAt: Int
+    var serverResult: String?
     var accepted: (time: Int, result: String)?
   }
 
@@ -23,37 +23,38 @@ import Testing
   private mutating func send(_ operation: Operation, isFaulty: Bool = false) -> Int {
     time += 1
     let request = Request(operation, timestamp: Timestamp(time), client: alice, by: Self.signer)
-    calls.append(Call(request: request, sent: time))
-    if isFaulty { checker.sentByFaultyClient(request) } else { checker.requested(request) }
+    calls.append(Call(request: request, sentAt: time))
+    if isFaulty { checker.recordFaultyRequest(request) } else { checker.recordRequest(request) }
     return calls.count - 1
   }
 
   private mutating func execute(_ call: Int) {
-    if calls[call].computed == nil {
-      calls[call].computed = server.execute(calls[call].request.operation)
+    if calls[call].serverResult == nil {
+      calls[call].serverResult = server.execute(calls[call].request.operation)
     }
   }
 
   /// Makes the client accept the server's result, or `falseResult` if given, and returns any
   /// violation.
-  private mutating func accept(_ call: Int, _ lie: String? = nil) -> Violation? {
+  private mutating func accept(_ call: Int, _ falseResult: String? = nil) -> Violation? {
     execute(call)
     time += 1
-    calls[call].accepted = (time, lie ?? calls[call].computed ?? "")
-    return checker.accepted(calls[call].accepted?.result, for: RequestName(calls[call].request))
+    calls[call].accepted = (time, falseResult ?? calls[call].serverResult ?? "")
+    return checker.recordResult(calls[call].accepted?.result, for: RequestName(calls[call].request))
   }
 
   /// Returns whether any order of the calls explains their results.
   ///
   /// Unanswered calls may be left out.
-  private func hasLinearization(_ rest: [Call], from store: KeyValueStore = KeyValueStore()) -> Bool
+  private func hasLinearization(_ remaining: [Call], from store: KeyValueStore = KeyValueStore())
+    -> Bool
   {
-    guard let deadline = rest.compactMap(\.accepted?.time).min() else { return true }
-    return rest.indices.contains { index in
-      var (store, others) = (store, rest)
+    guard let deadline = remaining.compactMap(\.accepted?.time).min() else { return true }
+    return remaining.indices.contains { index in
+      var (store, others) = (store, remaining)
       let call = others.remove(at: index)
       let result = store.execute(call.request.operation)
-      return call.sent < deadline && (call.accepted?.result ?? result) == result
+      return call.sentAt < deadline && (call.accepted?.result ?? result) == result
         && hasLinearization(others, from: store)
     }
   }
@@ -69,20 +70,20 @@ import Testing
       var (run, random) = (Self(), SplitMix64(seed))
       func below(_ bound: Int) -> Int { Int(random.next() % UInt64(bound)) }
       let clients = [2, 3, 4, 7][below(4)]
-      var (open, isViolated, isLinearizable) = ([Int](), false, true)
-      while !isViolated, run.calls.count < 7 || !open.isEmpty {
-        if run.calls.count < 7, open.count < clients, clients == 7 || below(clients) > 0 {
+      var (pending, isViolated, isLinearizable) = ([Int](), false, true)
+      while !isViolated, run.calls.count < 7 || !pending.isEmpty {
+        if run.calls.count < 7, pending.count < clients, clients == 7 || below(clients) > 0 {
           let isFaulty = below(10) == 0
           let call = run.send(operations[below(operations.count)], isFaulty: isFaulty)
-          if !isFaulty { open.append(call) }
+          if !isFaulty { pending.append(call) }
         } else if !run.calls.isEmpty, below(2) == 0 {
           run.execute(below(run.calls.count))
-        } else if !open.isEmpty {
-          let lie = below(5) == 0 ? ["nil", "a", "1", "aa", "2"][below(5)] : nil
-          isViolated = run.accept(open.remove(at: below(open.count)), lie) != nil
+        } else if !pending.isEmpty {
+          let falseResult = below(5) == 0 ? ["nil", "a", "1", "aa", "2"][below(5)] : nil
+          isViolated = run.accept(pending.remove(at: below(pending.count)), falseResult) != nil
           isLinearizable = hasLinearization(run.calls)
           // The checker may miss a violation only while it reports that some results are deferred.
-          if !isViolated, run.checker.backlog.deferredResults > 0, !open.isEmpty {
+          if !isViolated, run.checker.backlog.deferredResults > 0, !pending.isEmpty {
             deferrals += 1
           } else if isViolated == isLinearizable {
             fail("linearizable: \(isLinearizable), but the checker disagrees", seed)
@@ -92,11 +93,14 @@ import Testing
       verdicts[isLinearizable, default: 0] += 1
     }
     #expect(
-      Seeds.chosen != nil || verdicts.values.allSatisfy { $0 > 250 } && deferrals > 10,
+      Seeds.fromEnvironment != nil || verdicts.values.allSatisfy { $0 > 250 } && deferrals > 10,
       "\(verdicts) \(deferrals)")
   }
 
-  @Test mutating func `a linearizability violation names the stale read and the write that it missed`() throws {
+  @Test
+  mutating func `a linearizability violation names the stale read and the write that it missed`()
+    throws
+  {
     #expect(accept(send(.put(key: "x", value: "a"))) == nil)
     let found = accept(send(.get(key: "x")), "nil")
     let violation = try #require(found)
@@ -104,22 +108,27 @@ import Testing
     #expect(violation.predecessor?.operation == .put(key: "x", value: "a"))
   }
 
-  @Test(arguments: [64, 512]) mutating func `the checker finds the one wrong result among many concurrent operations`(width: Int) {
-    var open: [Int] = []
-    for number in 0..<3 * width {
-      open.append(
+  @Test(arguments: [64, 512])
+  mutating func `the checker finds the one wrong result among many concurrent operations`(
+    concurrency: Int
+  ) {
+    var pending: [Int] = []
+    for number in 0..<3 * concurrency {
+      pending.append(
         send(
           [.add(key: "x", amount: 1), .get(key: "x"), .add(key: "x", amount: number)][number % 3]))
       execute(number)
-      if open.count == width { #expect(accept(open.remove(at: number % 5)) == nil) }
+      if pending.count == concurrency { #expect(accept(pending.remove(at: number % 5)) == nil) }
     }
     #expect(checker.backlog.deferredResults > 0)
-    let violations = open.compactMap { accept($0, $0 == 3 * width - 9 ? "-1" : nil) }
+    let violations = pending.compactMap { accept($0, $0 == 3 * concurrency - 9 ? "-1" : nil) }
     #expect(violations.map(\.accepted) == ["-1"] && checker.backlog.abandonedKeys.isEmpty)
   }
 
   @Test(arguments: [false, true])
-  mutating func `the checker defers no result in a long run with little concurrency`(withStuckCalls: Bool) {
+  mutating func `the checker defers no result in a long run with little concurrency`(
+    withStuckCalls: Bool
+  ) {
     let stuck = withStuckCalls ? [send(.get(key: "x")), send(.append(key: "x", value: "!"))] : []
     var last = send(.add(key: "x", amount: 1))
     for _ in 0..<1_000 {

@@ -8,14 +8,14 @@ import Testing
 @testable import Simulation
 
 @Suite struct `Invariants under MACs and the optimisations` {
-  private static let keys = Configuration(scheme: .ideal)
-  private let signer = keys.signer(of: .client(alice))
+  private static let configuration = Configuration(scheme: .ideal)
+  private let signer = configuration.signer(of: .client(alice))
   private let n2 = SequenceNumber(2)
 
   private func checker(_ change: (inout Settings) -> Void) -> InvariantChecker {
     var settings = Settings()
     change(&settings)
-    return InvariantChecker(settings: settings, clients: 1, forgetful: false)
+    return InvariantChecker(settings: settings, clients: 1, discardsOldRecords: false)
   }
 
   private func append(by signer: Signer, _ value: String = "a") -> Request {
@@ -30,12 +30,12 @@ import Testing
 
   /// Returns a checker that has seen alice's request execute tentatively with result "a", at
   /// sequence number 1 on R1 and at 2 on R2.
-  private func tentative() -> ServiceInvariantChecker {
+  private func checkerAfterTentativeExecutions() -> ServiceInvariantChecker {
     var service = checker { $0.executesTentatively = true }.service
     let request = append(by: signer)
-    service.requested(request)
+    service.recordRequest(request)
     for (replica, n) in [(r1, n1), (r2, n2)] {
-      service.executedTentatively(
+      service.recordTentativeExecution(
         TentativeExecution(
           sequence: n, view: v0, batch: Batch([request]),
           outcomes: [.init(request: request, result: "a", isSkipped: false)]), by: replica)
@@ -45,42 +45,46 @@ import Testing
 
   @Test(arguments: ["a", "ba"])
   func `an accepted tentative result must equal the committed result`(committed: String) {
-    var service = tentative()
-    #expect(service.accepted(Timestamp(1), "a", alice).isEmpty)
-    #expect(service.executed(n1, .bogus, r0).isEmpty)
-    let found = service.executed(n2, 0, append(by: signer), committed, r0)
-    #expect(found.map(\.invariant) == (committed == "a" ? [] : [.clientAgrees]))
-    #expect(service.executed(n2, Batch.null.digest, r0).isEmpty)
+    var service = checkerAfterTentativeExecutions()
+    #expect(service.recordAcceptedResult(Timestamp(1), "a", alice).isEmpty)
+    #expect(service.recordBatchExecution(n1, .bogus, r0).isEmpty)
+    let violations = service.recordRequestExecution(n2, 0, append(by: signer), committed, r0)
+    #expect(violations.map(\.invariant) == (committed == "a" ? [] : [.clientAgrees]))
+    #expect(service.recordBatchExecution(n2, Batch.null.digest, r0).isEmpty)
   }
 
   @Test(arguments: [false, true])
-  func `an accepted tentative result is a violation once other batches take all its slots`(acceptsFirst: Bool) {
-    var service = tentative()
-    var found = acceptsFirst ? service.accepted(Timestamp(1), "a", alice) : []
-    found += service.executed(n1, .bogus, r0)
-    #expect(found.isEmpty)
-    found += service.executed(n2, .bogus, r0)
-    if !acceptsFirst { found += service.accepted(Timestamp(1), "a", alice) }
+  func `an accepted tentative result is a violation once other batches take all its slots`(
+    acceptsFirst: Bool
+  ) {
+    var service = checkerAfterTentativeExecutions()
+    var violations = acceptsFirst ? service.recordAcceptedResult(Timestamp(1), "a", alice) : []
+    violations += service.recordBatchExecution(n1, .bogus, r0)
+    #expect(violations.isEmpty)
+    violations += service.recordBatchExecution(n2, .bogus, r0)
+    if !acceptsFirst { violations += service.recordAcceptedResult(Timestamp(1), "a", alice) }
     #expect(
-      found.map(EventFormatter(cluster: .four).sentence) == [
+      violations.map(EventFormatter(cluster: .four).sentence) == [
         "client-agrees is violated: alice accepted a for alice/1, but it was executed only tentatively, "
           + "at seq 1 and seq 2, where other batches have committed"
       ])
   }
 
   @Test func `a tentative execution at a faulty replica does not justify an accepted result`() {
-    var service = tentative()
+    var service = checkerAfterTentativeExecutions()
     for replica in [r1, r2] { service.markFaulty(replica, at: .start) }
-    #expect(service.accepted(Timestamp(1), "a", alice).map(\.invariant) == [.clientAgrees])
+    #expect(
+      service.recordAcceptedResult(Timestamp(1), "a", alice).map(\.invariant) == [.clientAgrees])
   }
 
   @Test(arguments: [false, true])
   func `a request with MACs is identified by its digest`(signsRequests: Bool) {
     var service = checker { ($0.usesMACs, $0.signsRequests) = (true, signsRequests) }.service
-    service.requested(append(by: signer))
-    let found = service.executed(n1, 0, append(by: signer.corrupting), "a", r1)
-    #expect(found.map(\.invariant) == (signsRequests ? [.onlyRequested] : []))
-    let invented = service.executed(n2, 0, append(by: signer, "b"), "ab", r1)
+    service.recordRequest(append(by: signer))
+    let violations = service.recordRequestExecution(
+      n1, 0, append(by: signer.withCorruptSignatures), "a", r1)
+    #expect(violations.map(\.invariant) == (signsRequests ? [.onlyRequested] : []))
+    let invented = service.recordRequestExecution(n2, 0, append(by: signer, "b"), "ab", r1)
     #expect(invented.map(\.invariant) == [.onlyRequested])
   }
 
@@ -89,15 +93,15 @@ import Testing
     wasTaken: Bool, chosen: Int, isCovered: Bool
   ) {
     var checker = checker { $0.usesMACs = true }
-    let (n5, key) = (SequenceNumber(5), Self.keys.signer(of: .replica(r1)))
-    for replica in [r0, r2] { _ = checker.reached(.prepared, v0, n1, .bogus, replica) }
-    _ = checker.service.took(n5, wasTaken ? .bogus : Batch.null.digest, r0)
+    let (n5, key) = (SequenceNumber(5), Self.configuration.signer(of: .replica(r1)))
+    for replica in [r0, r2] { _ = checker.recordPhase(.prepared, v0, n1, .bogus, replica) }
+    _ = checker.service.recordCheckpoint(n5, wasTaken ? .bogus : Batch.null.digest, r0)
     let claims = Claims(low: n5, checkpoints: [.init(n5, .bogus)], prepared: [], prePrepared: [])
     let newView = NewView(
       view: View(1), viewChanges: [ViewChange(view: View(1), claims: claims, replica: r1, by: key)],
       prePrepares: [], replica: r1, by: key)
-    let found = checker.entered(newView, r2, chosen: SequenceNumber(chosen))
-    #expect(found.map(\.invariant) == (isCovered ? [] : [.committedSurvives]))
+    let violations = checker.recordNewView(newView, r2, chosen: SequenceNumber(chosen))
+    #expect(violations.map(\.invariant) == (isCovered ? [] : [.committedSurvives]))
   }
 
   @Test(arguments: [
@@ -107,14 +111,16 @@ import Testing
       "R2 omits A from Q, although it pre-prepared it before"
     ),
   ])
-  func `a restarted replica's VIEW-CHANGE must still list the requests it voted for`(without: String, text: String)
+  func `a restarted replica's VIEW-CHANGE must still list the requests it voted for`(
+    disabledRules: String, expectedViolation: String
+  )
     throws
   {
     let world = try play(
       """
-      world auth=macs scheme=ideal latency=60ms without=\(without)
+      world auth=macs scheme=ideal latency=60ms without=\(disabledRules)
       request alice append x a
-      run \(text.contains("Q") ? 130 : 190)ms
+      run \(expectedViolation.contains("Q") ? 130 : 190)ms
       crash R2
       run 500ms
       cut R0>R2
@@ -128,7 +134,8 @@ import Testing
     let sentences = world.violations.filter { $0.invariant == .restartConsistent }
       .map(world.formatter.sentence)
     #expect(
-      text.isEmpty ? world.violations.isEmpty : sentences.first?.hasSuffix(text) == true,
+      expectedViolation.isEmpty
+        ? world.violations.isEmpty : sentences.first?.hasSuffix(expectedViolation) == true,
       "\(sentences)")
   }
 
@@ -168,7 +175,7 @@ import Testing
   }
 
   @Test func `linearizability is off by default and ignores reads of the clock`() throws {
-    #expect(!World(Self.keys).invariants.contains(.linearizable))
+    #expect(!World(Self.configuration).invariants.contains(.linearizable))
     let world = try play(
       "world reads=fast clock=1s scheme=ideal\nrequest alice put x a\nrequest alice get time\nrun 3s"
     )

@@ -24,7 +24,9 @@ import Testing
   }
 
   @Test(arguments: [true, false])
-  func `without the f + 1 join threshold, one faulty replica forces a view change`(isOff: Bool) throws {
+  func `without the f + 1 join threshold, one faulty replica forces a view change`(isOff: Bool)
+    throws
+  {
     var world = world(Settings(rulesOff: isOff ? [.joinWeak] : []))
     for replica in 0..<3 {
       _ = try world.perform(

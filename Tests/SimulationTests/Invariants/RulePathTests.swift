@@ -14,42 +14,42 @@ import Testing
   ///
   /// The rejections must follow the order of `Rule.path(for:)`.
   @Test func `handlers apply rules in the order listed for each message type`() {
-    var refusers: [Message.Kind: Set<Rule>] = [:]
-    var noticed = 0
+    var rejectingRules: [Message.Kind: Set<Rule>] = [:]
+    var swapsDetected = 0
     for seed in Seeds.part(0, of: 1, outOf: Self.runs) {
       var walk = RandomWalk(seed: seed)
       walk.injectFaults(rounds: walk.randomSource.number(5...60))
       let world = walk.world
       var fuzzer = Fuzzer(
-        world, as: walk.randomSource.one(of: world.cluster.replicas), walk.randomSource)
+        world, as: walk.randomSource.element(of: world.cluster.replicas), walk.randomSource)
       for _ in 0..<Self.messages {
         let recipient = Recipient(in: world, &fuzzer.randomSource)
         let message = recipient.message(from: &fuzzer)
         // Skip VR and Multi-Paxos messages, which may share a type name with PBFT messages but not
         // their rules.
         if case .benign = message { continue }
-        let findings = recipient.refusals(of: message)
-        refusers[message.kind, default: []].formUnion(findings.map(\.rule))
+        let results = recipient.rejections(of: message)
+        rejectingRules[message.kind, default: []].formUnion(results.map(\.rule))
         var path = Rule.path(for: message.kind)
-        if !Self.areInOrder(findings, on: path, message.kind) {
-          fail("\(message.kind.rawValue) is refused by \(findings.map(\.rule.name))", seed)
+        if !Self.areInOrder(results, on: path, message.kind) {
+          fail("\(message.kind.rawValue) is refused by \(results.map(\.rule.name))", seed)
         }
         // Check that this test would detect two swapped rules.
-        guard let place = path.firstIndex(of: .sameView) else { continue }
-        path.swapAt(place, place + 1)
-        if !Self.areInOrder(findings, on: path, message.kind) { noticed += 1 }
+        guard let index = path.firstIndex(of: .sameView) else { continue }
+        path.swapAt(index, index + 1)
+        if !Self.areInOrder(results, on: path, message.kind) { swapsDetected += 1 }
       }
     }
-    guard Seeds.chosen == nil else { return }
-    #expect(noticed > 0)
-    #expect(refusers.values.reduce(0) { $0 + $1.count } > 40)
+    guard Seeds.fromEnvironment == nil else { return }
+    #expect(swapsDetected > 0)
+    #expect(rejectingRules.values.reduce(0) { $0 + $1.count } > 40)
   }
 
   private static func areInOrder(
-    _ findings: [RuleResult], on path: [Rule], _ kind: Message.Kind
+    _ results: [RuleResult], on path: [Rule], _ kind: Message.Kind
   ) -> Bool {
-    let places = findings.map { $0.passed(path, by: kind).endIndex }
-    return places == places.sorted()
+    let positions = results.map { $0.passedRules(in: path, for: kind).endIndex }
+    return positions == positions.sorted()
   }
 }
 
@@ -60,8 +60,8 @@ private struct Recipient {
   let client: Client?
 
   init(in world: World, _ randomSource: inout RandomSource) {
-    replica = randomSource.one(of: Array(world.replicas))
-    client = randomSource.chance(10) ? randomSource.one(of: world.clients) : nil
+    replica = randomSource.element(of: Array(world.replicas))
+    client = randomSource.chance(10) ? randomSource.element(of: world.clients) : nil
   }
 
   /// Returns a fuzzed message.
@@ -74,20 +74,23 @@ private struct Recipient {
     switch message {
     case .data(let data):
       return .data(
-        DataMessage(wanted ?? data.item, data.content, replica: fuzzer.own, by: fuzzer.key))
+        DataMessage(pendingFetch ?? data.item, data.content, replica: fuzzer.sender, by: fuzzer.key)
+      )
     case .newView(let newView):
-      let known = fuzzer.heard.compactMap { if case .newView(let one) = $0 { one } else { nil } }
-      guard let other = known.last else { return message }
+      let genuineNewViews = fuzzer.observedMessages.compactMap {
+        if case .newView(let genuine) = $0 { genuine } else { nil }
+      }
+      guard let latest = genuineNewViews.last else { return message }
       return .newView(
         NewView(
-          view: other.view, viewChanges: other.viewChanges, prePrepares: newView.prePrepares,
+          view: latest.view, viewChanges: latest.viewChanges, prePrepares: newView.prePrepares,
           replica: newView.replica, by: fuzzer.key))
     default: return message
     }
   }
 
   /// The state or batch that the replica is waiting to fetch, if any.
-  private var wanted: FetchItem? {
+  private var pendingFetch: FetchItem? {
     if let transfer = replica.transfer { return .state(transfer.sequence, transfer.digest) }
     let slot = replica.log.slots.first { $0.prePrepare != nil && !$0.hasBatch }
     return slot.flatMap { slot in slot.prePrepare.map { .batch(slot.sequence, $0.digest) } }
@@ -95,25 +98,25 @@ private struct Recipient {
 
   /// Returns the successive rejections of `message`, disabling each rejecting rule before the next
   /// attempt.
-  func refusals(of message: Message) -> [RuleResult] {
+  func rejections(of message: Message) -> [RuleResult] {
     var settings = replica.settings
-    var findings: [RuleResult] = []
+    var results: [RuleResult] = []
     while true {
-      let finding = finding(of: message, by: settings)
-      guard finding.verdict != .accepted, !settings.rulesOff.contains(finding.rule) else { break }
-      findings.append(finding)
-      guard finding.rule.cannotBeOff == nil else { break }
-      settings.rulesOff.insert(finding.rule)
+      let result = ruleResult(for: message, under: settings)
+      guard result.verdict != .accepted, !settings.rulesOff.contains(result.rule) else { break }
+      results.append(result)
+      guard result.rule.reasonCannotBeDisabled == nil else { break }
+      settings.rulesOff.insert(result.rule)
     }
     // The known-sender rule cannot be disabled, so add the authentication failure that would follow
     // it.
-    if findings.last?.rule == .knownSender, !message.isOfAuthor {
-      findings.append(.refused(.authentic))
+    if results.last?.rule == .knownSender, !message.isFromClaimedSender {
+      results.append(.refused(.authentic))
     }
-    return findings
+    return results
   }
 
-  private func finding(of message: Message, by settings: Settings) -> RuleResult {
+  private func ruleResult(for message: Message, under settings: Settings) -> RuleResult {
     var effects: [Effect] = []
     if var client {
       client.use(settings)

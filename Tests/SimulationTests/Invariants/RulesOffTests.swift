@@ -8,31 +8,32 @@ import Testing
   }
 
   /// Every pair of a protocol and a rule that can be disabled in that protocol.
-  private static let cases = ReplicationProtocol.allCases.flatMap { known in
+  private static let cases = ReplicationProtocol.allCases.flatMap { replicationProtocol in
     Rule.allCases.filter {
-      $0.cannotBeOff(in: known) == nil && !Settings(of: known).rulesOff.contains($0)
-    }.map { (known, $0) }
+      $0.reasonCannotBeDisabled(in: replicationProtocol) == nil
+        && !Settings(of: replicationProtocol).rulesOff.contains($0)
+    }.map { (replicationProtocol, $0) }
   }
 
-  private static func settings(of known: ReplicationProtocol) -> Settings {
-    known == .pbft
+  private static func settings(of replicationProtocol: ReplicationProtocol) -> Settings {
+    replicationProtocol == .pbft
       ? Settings(checkpointInterval: 2, logSize: 4, assignAhead: 4, batchSize: 2)
-      : Settings(of: known)
+      : Settings(of: replicationProtocol)
   }
 
   @Test(arguments: cases)
   func `any optional rule can be disabled and re-enabled during a run without a trap`(
-    known: ReplicationProtocol, rule: Rule
+    replicationProtocol: ReplicationProtocol, rule: Rule
   ) throws {
     // Some rules are off by default in VR and Multi-Paxos, which do not sign messages.
-    let usual = Settings(of: known).rulesOff
-    var without = usual
-    without.insert(rule)
+    let defaultRulesOff = Settings(of: replicationProtocol).rulesOff
+    var expectedRulesOff = defaultRulesOff
+    expectedRulesOff.insert(rule)
     for seed in UInt64(1)...3 {
-      var world = world(Self.settings(of: known), seed: seed)
+      var world = world(Self.settings(of: replicationProtocol), seed: seed)
       _ = try world.perform(.load(every: .milliseconds(100)))
       _ = try world.perform(.rule(rule, isOn: false))
-      #expect(world.rulesOff == without)
+      #expect(world.rulesOff == expectedRulesOff)
       _ = try world.perform(.lose(LinkPattern(from: nil, to: nil), percent: 5))
       _ = try world.perform(.run(.seconds(3)))
       _ = try world.perform(.crash(ReplicaID(0)))
@@ -42,17 +43,18 @@ import Testing
       _ = try world.perform(.run(.seconds(4)))
       _ = try world.perform(.heal(nil))
       _ = try world.perform(.rule(rule, isOn: true))
-      #expect(world.rulesOff == usual)
+      #expect(world.rulesOff == defaultRulesOff)
       let before = (world.copiesSent, world.coverage[.authentic].accepted)
       _ = try world.perform(.run(.seconds(4)))
       #expect(world.copiesSent > before.0, "seed \(seed)")
-      if known == .pbft {
+      if replicationProtocol == .pbft {
         #expect(world.coverage[.authentic].accepted > before.1, "seed \(seed)")
       }
     }
   }
 
-  @Test func `disabling a mandatory rule or repeating a rule's current setting is rejected`() throws {
+  @Test func `disabling a mandatory rule or repeating a rule's current setting is rejected`() throws
+  {
     var world = world(Settings())
     #expect(throws: CommandError.self) { try world.perform(.rule(.knownSender, isOn: false)) }
     #expect(throws: CommandError.self) { try world.perform(.rule(.join, isOn: true)) }
@@ -79,7 +81,9 @@ import Testing
   }
 
   @Test(arguments: UInt64(1)...4)
-  func `without garbage collection, a log that outgrows its size gives the same events`(seed: UInt64) throws {
+  func `without garbage collection, a log that outgrows its size gives the same events`(
+    seed: UInt64
+  ) throws {
     func run(_ logSize: Int) throws -> [TraceEvent] {
       var world = world(
         Settings(
@@ -105,9 +109,9 @@ import Testing
         }
       }
     }
-    let ring = try actions(run(4_000))
-    #expect(ring.count > 1_000)
-    #expect(try actions(run(2)) == ring, "seed \(seed)")
+    let withLargeLog = try actions(run(4_000))
+    #expect(withLargeLog.count > 1_000)
+    #expect(try actions(run(2)) == withLargeLog, "seed \(seed)")
   }
 
   @Test func `a NEW-VIEW up to sequence number 1,000,000 builds only a bounded part of O`() throws {
@@ -134,8 +138,8 @@ import Testing
     }
     let selection = try #require(selections.first)
     #expect(selection.maxS.number == 1_000_000)
-    #expect(selection.rows.count == Selection.mostRows)
-    #expect(selection.omitted == 1_000_000 - Selection.mostRows)
+    #expect(selection.rows.count == Selection.maxRows)
+    #expect(selection.omittedRowCount == 1_000_000 - Selection.maxRows)
   }
 
   @Test func `an idle primary advances checkpoints by proposing null requests`() throws {
@@ -151,7 +155,9 @@ import Testing
   }
 
   @Test(arguments: [PrimaryRotation.inTurn, .permuted(seed: 3)])
-  func `an idle primary advances checkpoints even before any client request`(primaries: PrimaryRotation) throws {
+  func `an idle primary advances checkpoints even before any client request`(
+    primaries: PrimaryRotation
+  ) throws {
     var world = world(
       Settings(
         checkpointInterval: 2, logSize: 4, assignAhead: 4, primaries: primaries,

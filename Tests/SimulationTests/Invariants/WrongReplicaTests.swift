@@ -7,7 +7,7 @@ import Testing
 @Suite struct `Deliberately wrong replicas` {
   /// Returns a cluster in which bob's request is pending only at R1, whose link to R0 is held, and
   /// alice's request is pre-prepared everywhere.
-  private func bWaitsAtR1(without rules: RuleSet) throws -> TestCluster {
+  private func clusterWithBobPendingAtR1(without rules: RuleSet) throws -> TestCluster {
     var testCluster = TestCluster(clientTimeout: .seconds(100), clients: 2, rulesOff: rules)
     for other in [r0, r2, r3] {
       try testCluster.perform(.cut(LinkPattern(from: .client(bob), to: .replica(other))))
@@ -23,7 +23,7 @@ import Testing
   }
 
   /// Moves R0, R1 and R2 to view 1 without R3, and lets R1 propose its pending requests.
-  private func viewOneWithoutR3(_ testCluster: inout TestCluster) throws {
+  private func enterViewOneWithoutR3(_ testCluster: inout TestCluster) throws {
     for link in [(r0, r1), (r0, r2), (r1, r2)] {
       try testCluster.perform(
         .heal(LinkPattern(from: .replica(link.0), to: .replica(link.1), bothWays: true)))
@@ -41,37 +41,38 @@ import Testing
 
   /// Runs a schedule in which the PREPAREs reach only R3, and the view then changes without R3.
   private func preparesReachOnlyR3(without rules: RuleSet) throws -> TestCluster {
-    var testCluster = try bWaitsAtR1(without: rules)
+    var testCluster = try clusterWithBobPendingAtR1(without: rules)
     for message in testCluster.world.inFlight
     where message.message.kind == .prepare && message.to != .replica(r3) {
       try testCluster.perform(.drop(.number(message.id)))
     }
     try testCluster.cut(from: r3)
     try testCluster.run(70)
-    try viewOneWithoutR3(&testCluster)
+    try enterViewOneWithoutR3(&testCluster)
     return testCluster
   }
 
-  @Test func `executing prepared requests breaks agreement even with no Byzantine replica`() throws {
-    let wrong = try preparesReachOnlyR3(without: [.committed])
-    #expect(wrong.executed(by: r3) == ["1:alice/1"])
-    #expect(wrong.executed(by: r1).first == "1:bob/1")
-    #expect(wrong.world.violations.contains { $0.invariant == .committedMeansPrepared })
-    #expect(wrong.world.violations.contains { $0.invariant == .agreement })
+  @Test func `executing prepared requests breaks agreement even with no Byzantine replica`() throws
+  {
+    let withoutRule = try preparesReachOnlyR3(without: [.committed])
+    #expect(withoutRule.executed(by: r3) == ["1:alice/1"])
+    #expect(withoutRule.executed(by: r1).first == "1:bob/1")
+    #expect(withoutRule.world.violations.contains { $0.invariant == .committedMeansPrepared })
+    #expect(withoutRule.world.violations.contains { $0.invariant == .agreement })
     // Alice's append executes first at R3 and second elsewhere, so its results differ.
-    #expect(wrong.world.violations.contains { $0.invariant == .oneResult })
+    #expect(withoutRule.world.violations.contains { $0.invariant == .oneResult })
 
-    let right = try preparesReachOnlyR3(without: [])
-    #expect(right.phase(r3) == "prepared alice/1")
-    #expect(right.executed(by: r3).isEmpty)
-    #expect(right.executed(by: r1).first == "1:bob/1")
-    #expect(right.world.violations.isEmpty)
+    let withRule = try preparesReachOnlyR3(without: [])
+    #expect(withRule.phase(r3) == "prepared alice/1")
+    #expect(withRule.executed(by: r3).isEmpty)
+    #expect(withRule.executed(by: r1).first == "1:bob/1")
+    #expect(withRule.world.violations.isEmpty)
   }
 
   /// Runs a schedule in which all replicas prepare alice's request, the COMMITs reach only R3, and
   /// the view then changes without R3.
   private func commitsReachOnlyR3(without rules: RuleSet) throws -> TestCluster {
-    var testCluster = try bWaitsAtR1(without: rules)
+    var testCluster = try clusterWithBobPendingAtR1(without: rules)
     try testCluster.perform(.heal(LinkPattern(from: .replica(r1), to: .replica(r0))))
     for message in testCluster.world.inFlight where message.message.kind == .request {
       try testCluster.perform(.drop(.number(message.id)))
@@ -83,23 +84,23 @@ import Testing
     }
     try testCluster.cut(from: r3)
     try testCluster.run(70)
-    try viewOneWithoutR3(&testCluster)
+    try enterViewOneWithoutR3(&testCluster)
     return testCluster
   }
 
   @Test func `omitting prepared certificates from VIEW-CHANGE breaks agreement`() throws {
-    let wrong = try commitsReachOnlyR3(without: [.proofsInViewChange])
-    #expect(wrong.executed(by: r3) == ["1:alice/1"])
-    #expect(wrong.selections(of: 1) == [[]])
-    #expect(wrong.executed(by: r1).first == "1:bob/1")
-    #expect(wrong.world.violations.contains { $0.invariant == .committedSurvives })
-    #expect(wrong.world.violations.contains { $0.invariant == .agreement })
+    let withoutRule = try commitsReachOnlyR3(without: [.proofsInViewChange])
+    #expect(withoutRule.executed(by: r3) == ["1:alice/1"])
+    #expect(withoutRule.reproposals(inView: 1) == [[]])
+    #expect(withoutRule.executed(by: r1).first == "1:bob/1")
+    #expect(withoutRule.world.violations.contains { $0.invariant == .committedSurvives })
+    #expect(withoutRule.world.violations.contains { $0.invariant == .agreement })
 
-    let right = try commitsReachOnlyR3(without: [])
-    #expect(right.executed(by: r3) == ["1:alice/1"])
-    #expect(right.selections(of: 1) == [["1:alice/1 v0 R0 R1 R2"]])
-    #expect(right.executed(by: r1).first == "1:alice/1")
-    #expect(right.world.violations.isEmpty)
+    let withRule = try commitsReachOnlyR3(without: [])
+    #expect(withRule.executed(by: r3) == ["1:alice/1"])
+    #expect(withRule.reproposals(inView: 1) == [["1:alice/1 v0 R0 R1 R2"]])
+    #expect(withRule.executed(by: r1).first == "1:alice/1")
+    #expect(withRule.world.violations.isEmpty)
   }
 
   /// Runs a schedule in which the primary proposes alice's request to R1, adding a PREPARE of its
@@ -109,24 +110,26 @@ import Testing
     try testCluster.perform(.silence(r0))
     try testCluster.request(alice, "a")
     try testCluster.request(bob, "b")
-    try testCluster.forge(r0, r1, .prePrepare(v0, n1, name(alice)))
-    try testCluster.forge(r0, r1, .prepare(v0, n1, name(alice)))
-    for backup in [r2, r3] { try testCluster.forge(r0, backup, .prePrepare(v0, n1, name(bob))) }
-    try testCluster.forge(r0, r3, .commit(v0, n1, name(bob)))
+    try testCluster.forge(r0, r1, .prePrepare(v0, n1, digestName(alice)))
+    try testCluster.forge(r0, r1, .prepare(v0, n1, digestName(alice)))
+    for backup in [r2, r3] {
+      try testCluster.forge(r0, backup, .prePrepare(v0, n1, digestName(bob)))
+    }
+    try testCluster.forge(r0, r3, .commit(v0, n1, digestName(bob)))
     try testCluster.run(500)
     return testCluster
   }
 
   @Test func `counting the primary's PREPARE prepares two requests in one view`() throws {
-    let wrong = try primaryPrepares(without: [.notFromPrimary])
-    #expect(wrong.phase(r1) == "prepared alice/1")
-    #expect(wrong.phase(r2) == "prepared bob/1")
-    #expect(wrong.world.violations.contains { $0.invariant == .preparedUnique })
+    let withoutRule = try primaryPrepares(without: [.notFromPrimary])
+    #expect(withoutRule.phase(r1) == "prepared alice/1")
+    #expect(withoutRule.phase(r2) == "prepared bob/1")
+    #expect(withoutRule.world.violations.contains { $0.invariant == .preparedUnique })
 
-    let right = try primaryPrepares(without: [])
-    #expect(right.phase(r1) == "pre-prepared alice/1")
-    #expect(right.dismissals(.notFromPrimary, by: r1) == 1)
-    #expect(right.phase(r3) == "committed bob/1")
-    #expect(right.world.violations.isEmpty)
+    let withRule = try primaryPrepares(without: [])
+    #expect(withRule.phase(r1) == "pre-prepared alice/1")
+    #expect(withRule.discardCount(.notFromPrimary, by: r1) == 1)
+    #expect(withRule.phase(r3) == "committed bob/1")
+    #expect(withRule.world.violations.isEmpty)
   }
 }

@@ -14,11 +14,13 @@ import Testing
   @Test(
     arguments: ["drop", "hold", "deliver"],
     ["COMMIT", "COMMIT *>R2", "COMMIT R1>* v0 n1", "COMMIT n1"])
-  func `an "each" command has the same effect as one command per message`(verb: String, pattern: String)
+  func `an "each" command has the same effect as one command per message`(
+    verb: String, pattern: String
+  )
     throws
   {
-    var all = try withCommitsInFlight()
-    var single = all
+    var bulk = try withCommitsInFlight()
+    var oneByOne = bulk
     guard
       case .each(let action, let link) = try Command(
         parsing: "\(verb) each \(pattern)", in: Vocabulary())
@@ -26,17 +28,19 @@ import Testing
       Issue.record("\(pattern) was not read as a pattern")
       return
     }
-    let ids = all.world.inFlight.filter { link.matches($0.link) && $0.message.kind == .commit }.map(
-      \.id
-    ).sorted()
+    let ids = bulk.world.inFlight.filter { link.matches($0.link) && $0.message.kind == .commit }
+      .map(
+        \.id
+      ).sorted()
     #expect(ids.count > 1 && action.rawValue == verb)
-    var world = all.world
+    var world = bulk.world
     _ = try world.perform(.each(action, link))
-    try all.play("\(verb) each \(pattern)")
-    for id in ids { try single.play("\(verb) #\(id)") }
+    try bulk.play("\(verb) each \(pattern)")
+    for id in ids { try oneByOne.play("\(verb) #\(id)") }
     #expect(
-      all.world.stateHash == single.world.stateHash && world.stateHash == single.world.stateHash)
-    #expect(all.world.step == single.world.step - (verb == "deliver" ? 0 : ids.count - 1))
+      bulk.world.stateHash == oneByOne.world.stateHash
+        && world.stateHash == oneByOne.world.stateHash)
+    #expect(bulk.world.step == oneByOne.world.step - (verb == "deliver" ? 0 : ids.count - 1))
   }
 
   @Test func `the "deliver each" command skips messages caused by its own deliveries`() throws {
@@ -47,7 +51,9 @@ import Testing
   }
 
   @Test(arguments: ["drop", "hold", "deliver", "release"])
-  func `an "each" command without a match is rejected unless it ends in "if any"`(verb: String) throws {
+  func `an "each" command without a match is rejected unless it ends in "if any"`(verb: String)
+    throws
+  {
     var run = try withCommitsInFlight()
     let before = run.world.stateHash
     #expect(throws: CommandError.self) { try run.play("\(verb) each NEW-VIEW") }
@@ -59,9 +65,11 @@ import Testing
     let scenario = try Scenario(parsing: "task \"Stop it.\"\ngoal view 1\nlimit 2 commands\n")
     let assignment = try #require(scenario.exercise?.assignment)
     #expect(
-      assignment.obstacle(to: try Command(parsing: "drop each COMMIT if any", in: Vocabulary()))
+      assignment.rejectionReason(
+        for: try Command(parsing: "drop each COMMIT if any", in: Vocabulary()))
         != nil)
     #expect(
-      assignment.obstacle(to: try Command(parsing: "drop COMMIT *>*", in: Vocabulary())) == nil)
+      assignment.rejectionReason(for: try Command(parsing: "drop COMMIT *>*", in: Vocabulary()))
+        == nil)
   }
 }

@@ -44,15 +44,17 @@ import Testing
     for replica in [r0, r1, r2, r3] {
       #expect(twice.replica(replica).state == once.replica(replica).state)
       #expect(twice.executed(by: replica) == ["1:alice/1"])
-      #expect(twice.dismissals(.oneVote, by: replica) > 0)
+      #expect(twice.discardCount(.oneVote, by: replica) > 0)
     }
   }
 
   @Test(arguments: [true, false])
-  func `without retransmission, a replica recovers lost COMMITs only by state transfer`(isAsking: Bool)
+  func `without retransmission, a replica recovers lost COMMITs only by state transfer`(
+    retransmits: Bool
+  )
     throws
   {
-    var testCluster = TestCluster(rulesOff: isAsking ? [] : [.resend])
+    var testCluster = TestCluster(rulesOff: retransmits ? [] : [.resend])
     try testCluster.request(alice, "a")
     try testCluster.run(until: .phase(.prepared, n1, nil, .allCorrect))
     for message in testCluster.world.inFlight
@@ -60,8 +62,8 @@ import Testing
       try testCluster.perform(.drop(.number(message.id)))
     }
     try testCluster.run(10_000)
-    #expect(testCluster.executed(by: r3) == (isAsking ? ["1:alice/1"] : []))
-    guard !isAsking else { return }
+    #expect(testCluster.executed(by: r3) == (retransmits ? ["1:alice/1"] : []))
+    guard !retransmits else { return }
     #expect(testCluster.phase(r3) == "prepared alice/1")
     // More requests produce a checkpoint, whose state includes the request that R3 missed.
     try testCluster.request(bob, "b")
@@ -70,7 +72,7 @@ import Testing
     try testCluster.request(bob, "e")
     try testCluster.request(bob, "f")
     try testCluster.run(10_000)
-    #expect(testCluster.held(.stateTransfer).contains(r3))
+    #expect(testCluster.replicas(thatTriggered: .stateTransfer).contains(r3))
     #expect(testCluster.replica(r3).lastExecuted >= SequenceNumber(2))
     #expect(testCluster.world.violations.isEmpty)
   }
@@ -84,18 +86,18 @@ import Testing
     try testCluster.run(until: .view(View(1), .allCorrect))
     try testCluster.run(1_000)
     let before = testCluster.world.replicas
-    let old = testCluster.traceEvents.compactMap { traceEvent -> Int? in
+    let oldMessageIDs = testCluster.traceEvents.compactMap { traceEvent -> Int? in
       guard case .receive(let id, let message, _, .replica(r3), _) = traceEvent.kind,
         message.view == v0
       else { return nil }
       return [.prePrepare, .prepare, .commit].contains(message.kind) ? id : nil
     }
     // In view 0, R3 is sent one PRE-PREPARE, two PREPAREs and three COMMITs.
-    #expect(old.count == 5 || old.count == 6)
-    let refused = testCluster.dismissals(.sameView, by: r3)
-    for id in old { try testCluster.perform(.duplicate(.number(id))) }
+    #expect(oldMessageIDs.count == 5 || oldMessageIDs.count == 6)
+    let rejectionsBefore = testCluster.discardCount(.sameView, by: r3)
+    for id in oldMessageIDs { try testCluster.perform(.duplicate(.number(id))) }
     try testCluster.run(100)
-    #expect(testCluster.dismissals(.sameView, by: r3) == refused + old.count)
+    #expect(testCluster.discardCount(.sameView, by: r3) == rejectionsBefore + oldMessageIDs.count)
     #expect(testCluster.replica(r3).log == before[3].log)
     #expect(testCluster.executed(by: r3).first == "1:alice/1")
     #expect(testCluster.world.violations.isEmpty)
@@ -109,7 +111,7 @@ import Testing
       try testCluster.perform(.alter(.number(message.id), .corrupt))
     }
     try testCluster.run(400)
-    #expect([r0, r1, r2, r3].allSatisfy { testCluster.dismissals(.authentic, by: $0) == 3 })
+    #expect([r0, r1, r2, r3].allSatisfy { testCluster.discardCount(.authentic, by: $0) == 3 })
     #expect(testCluster.world.replicas.allSatisfy { $0.lastExecuted == .zero })
     #expect(testCluster.world.faultCount == 0)
     try testCluster.run(until: .executed(1))
@@ -127,7 +129,7 @@ import Testing
     try testCluster.request(alice, "a")
     try testCluster.run(until: .accepted(alice))
     #expect(testCluster.sent(.commit, by: r0) == 0)
-    #expect(testCluster.held(.timeout).isEmpty)
+    #expect(testCluster.replicas(thatTriggered: .timeout).isEmpty)
     #expect([r1, r2, r3].allSatisfy { testCluster.executed(by: $0) == ["1:alice/1"] })
     #expect(testCluster.replica(r0).lastExecuted == .zero)
     try testCluster.heal()
@@ -141,7 +143,7 @@ import Testing
     try testCluster.request(alice, "a")
     try testCluster.run(until: .accepted(alice))
     #expect([r1, r2, r3].allSatisfy { testCluster.replica($0).view == View(1) })
-    #expect(testCluster.selections(of: 1) == [[]])
+    #expect(testCluster.reproposals(inView: 1) == [[]])
     // R0 still receives the NEW-VIEW and keeps executing as a backup.
     try testCluster.run(until: .executed(1))
     #expect(testCluster.replica(r0).view == View(1))
@@ -160,7 +162,7 @@ import Testing
     try testCluster.run(until: .executed(1), within: 600)
     let view = testCluster.replica(r1).view
     #expect(view > View(0))
-    #expect(!testCluster.held(.backOff).isEmpty)
+    #expect(!testCluster.replicas(thatTriggered: .backOff).isEmpty)
     // After doubling once per view, the timeout covers the three message delays of one agreement
     // round.
     #expect(timeout.doubled(view.number).microseconds > 3 * timeout.microseconds)
@@ -197,7 +199,9 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `an equivocating primary plus a crashed backup stall the cluster but keep it safe`() throws {
+  @Test func `an equivocating primary plus a crashed backup stall the cluster but keep it safe`()
+    throws
+  {
     var testCluster = TestCluster()
     try testCluster.perform(.crash(r2))
     try testCluster.perform(
@@ -220,13 +224,15 @@ import Testing
 
   @Test func `two Byzantine replicas out of four break agreement`() throws {
     var testCluster = TestCluster(clients: 2)
-    for liar in [r0, r3] { try testCluster.perform(.silence(liar)) }
+    for byzantine in [r0, r3] { try testCluster.perform(.silence(byzantine)) }
     try testCluster.request(alice, "a")
     try testCluster.request(bob, "b")
     for (backup, client) in [(r1, alice), (r2, bob)] {
-      try testCluster.forge(r0, backup, .prePrepare(v0, n1, name(client)))
-      try testCluster.forge(r3, backup, .prepare(v0, n1, name(client)))
-      for liar in [r0, r3] { try testCluster.forge(liar, backup, .commit(v0, n1, name(client))) }
+      try testCluster.forge(r0, backup, .prePrepare(v0, n1, digestName(client)))
+      try testCluster.forge(r3, backup, .prepare(v0, n1, digestName(client)))
+      for byzantine in [r0, r3] {
+        try testCluster.forge(byzantine, backup, .commit(v0, n1, digestName(client)))
+      }
     }
     try testCluster.run(300)
     #expect(testCluster.world.faultCount > testCluster.world.cluster.faultsTolerated)
@@ -235,14 +241,15 @@ import Testing
     #expect(testCluster.world.violations.contains { $0.invariant == .agreement })
   }
 
-  @Test func `conflicting messages from a single Byzantine primary do not break agreement`() throws {
+  @Test func `conflicting messages from a single Byzantine primary do not break agreement`() throws
+  {
     var testCluster = TestCluster(clients: 2)
     try testCluster.perform(.silence(r0))
     try testCluster.request(alice, "a")
     try testCluster.request(bob, "b")
     for (backup, client) in [(r1, alice), (r2, bob)] {
-      try testCluster.forge(r0, backup, .prePrepare(v0, n1, name(client)))
-      try testCluster.forge(r0, backup, .commit(v0, n1, name(client)))
+      try testCluster.forge(r0, backup, .prePrepare(v0, n1, digestName(client)))
+      try testCluster.forge(r0, backup, .commit(v0, n1, digestName(client)))
     }
     try testCluster.run(until: .and(.accepted(alice), .accepted(bob)))
     #expect(testCluster.world.violations.isEmpty)

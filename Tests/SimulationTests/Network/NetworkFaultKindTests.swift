@@ -24,7 +24,7 @@ struct ScenarioHarness {
 
   func holds(_ condition: String) throws -> Bool {
     let condition = try Condition(parsing: condition, in: vocabulary)
-    try world.resolve(condition)
+    try world.validate(condition)
     return world.holds(condition)
   }
 
@@ -32,7 +32,7 @@ struct ScenarioHarness {
   var faults: [String] { world.networkFaults.map(\.command.text) }
 
   /// The messages lost on cut or lossy links, in the form `COMMIT R1>R2 n1`.
-  var lost: [String] {
+  var lostMessages: [String] {
     traceEvents.compactMap { traceEvent in
       guard case .drop(_, let message, let from, let to, let loss) = traceEvent.kind,
         loss == .cut || loss == .lossy
@@ -45,8 +45,8 @@ struct ScenarioHarness {
 
 @Suite struct `Network faults filtered by message type, view and sequence number` {
   @Test func `a filtered loss drops only matching messages and makes no replica faulty`() throws {
-    var page = try ScenarioHarness()
-    try page.play(
+    var harness = try ScenarioHarness()
+    try harness.play(
       """
       lose COMMIT *>R2 n1..2
       request alice append x a
@@ -55,102 +55,101 @@ struct ScenarioHarness {
       run until R0 executed 3
       """)
     #expect(
-      Set(page.lost)
+      Set(harness.lostMessages)
         == ["R0", "R1", "R3"].reduce(into: []) { lost, sender in
           for n in 1...2 { lost.insert("COMMIT \(sender)>R2 n\(n)") }
         })
-    #expect(page.world.faultCount == 0 && page.world.correct.count == 4)
-    #expect(page.faults == ["lose COMMIT *>R2 n1..2 100%"])
-    #expect(try !page.holds("R2 committed 1") && page.holds("R2 prepared 1"))
-    try page.play("heal\nrequest bob get x\nrun until executed 4 within 60s")
-    #expect(page.faults == [] && page.world.violations.isEmpty)
+    #expect(harness.world.faultCount == 0 && harness.world.correct.count == 4)
+    #expect(harness.faults == ["lose COMMIT *>R2 n1..2 100%"])
+    #expect(try !harness.holds("R2 committed 1") && harness.holds("R2 prepared 1"))
+    try harness.play("heal\nrequest bob get x\nrun until executed 4 within 60s")
+    #expect(harness.faults == [] && harness.world.violations.isEmpty)
   }
 
   @Test func `a filtered delay affects only the matching messages on a link`() throws {
-    var page = try ScenarioHarness("latency=60ms scheme=ideal", "delay PREPARE R1>* 300ms")
-    try page.play("request alice append x a\nrun 5s")
-    var late = 0
-    for traceEvent in page.traceEvents {
+    var harness = try ScenarioHarness("latency=60ms scheme=ideal", "delay PREPARE R1>* 300ms")
+    try harness.play("request alice append x a\nrun 5s")
+    var delayedCount = 0
+    for traceEvent in harness.traceEvents {
       guard case .send(_, let message, let from, _, let due) = traceEvent.kind, let due else {
         continue
       }
       let isLate = message.kind == .prepare && from == .replica(ReplicaID(1))
-      if isLate { late += 1 }
+      if isLate { delayedCount += 1 }
       #expect(due.microseconds - traceEvent.time.microseconds == (isLate ? 360_000 : 60_000))
     }
     // R1 sends one PREPARE to each of the three other replicas.
-    #expect(late == 3)
+    #expect(delayedCount == 3)
   }
 
   @Test func `messages held by type are released when that type is healed`() throws {
-    var page = try ScenarioHarness(
+    var harness = try ScenarioHarness(
       "latency=60ms scheme=ideal",
       "hold every COMMIT *>*\nhold R1>R2\nrequest alice append x a\nrun 500ms")
-    let held = page.world.inFlight.filter(\.isHeld)
+    let held = harness.world.inFlight.filter(\.isHeld)
     #expect(held.count { $0.message.kind == .commit } == 12)
-    #expect(try page.holds("prepared 1") && !page.holds("committed 1 at any correct"))
-    try page.play("heal COMMIT *>*")
+    #expect(try harness.holds("prepared 1") && !harness.holds("committed 1 at any correct"))
+    try harness.play("heal COMMIT *>*")
     // The unfiltered hold on R1>R2 still holds that link's COMMIT.
-    let left = page.world.inFlight.filter(\.isHeld)
-    #expect(left.contains { $0.message.kind == .commit })
+    let stillHeld = harness.world.inFlight.filter(\.isHeld)
+    #expect(stillHeld.contains { $0.message.kind == .commit })
     #expect(
-      left.allSatisfy { $0.from == .replica(ReplicaID(1)) && $0.to == .replica(ReplicaID(2)) })
-    #expect(page.faults == ["hold R1>R2"])
-    try page.play("heal R1>R2\nrun until executed 1 within 1s")
-    #expect(page.world.inFlight.allSatisfy { !$0.isHeld })
+      stillHeld.allSatisfy { $0.from == .replica(ReplicaID(1)) && $0.to == .replica(ReplicaID(2)) })
+    #expect(harness.faults == ["hold R1>R2"])
+    try harness.play("heal R1>R2\nrun until executed 1 within 1s")
+    #expect(harness.world.inFlight.allSatisfy { !$0.isHeld })
   }
 
   @Test func `jitter on one link leaves all other random latencies unchanged`() throws {
     let lines = "request alice append x a\nrequest bob append x b\nrun 3s"
-    let plain = try ScenarioHarness("scheme=ideal seed=5", lines)
-    let strained = try ScenarioHarness("scheme=ideal seed=5", "jitter R3>alice 40ms\n" + lines)
-    func latencies(_ page: ScenarioHarness) -> [Int: Int] {
+    let baseline = try ScenarioHarness("scheme=ideal seed=5", lines)
+    let jittered = try ScenarioHarness("scheme=ideal seed=5", "jitter R3>alice 40ms\n" + lines)
+    func latencies(_ harness: ScenarioHarness) -> [Int: Int] {
       var found: [Int: Int] = [:]
-      for traceEvent in page.traceEvents {
+      for traceEvent in harness.traceEvents {
         if case .send(let id, _, _, _, let due?) = traceEvent.kind {
           found[id] = due.microseconds - traceEvent.time.microseconds
         }
       }
       return found
     }
-    var more = 0
-    let (before, after) = (latencies(plain), latencies(strained))
+    var delayedCount = 0
+    let (before, after) = (latencies(baseline), latencies(jittered))
     #expect(before.keys.sorted() == after.keys.sorted())
     for (id, latency) in before {
       let extra = (after[id] ?? 0) - latency
       #expect((0...40_000).contains(extra))
-      if extra > 0 { more += 1 }
+      if extra > 0 { delayedCount += 1 }
     }
-    #expect((1...2).contains(more))
+    #expect((1...2).contains(delayedCount))
   }
 
   @Test func `a duplicating link copies the given percentage of messages harmlessly`() throws {
-    var page = try ScenarioHarness(
+    var harness = try ScenarioHarness(
       "scheme=ideal seed=3", "duplicate 50% *>*\nload 100ms\nrun 5s\nload off\nrun 2s")
-    let copies = page.traceEvents.count { if case .duplicate = $0.kind { true } else { false } }
-    let sent = page.traceEvents.count { if case .send = $0.kind { true } else { false } }
+    let copies = harness.traceEvents.count { if case .duplicate = $0.kind { true } else { false } }
+    let sent = harness.traceEvents.count { if case .send = $0.kind { true } else { false } }
     #expect(abs(Double(copies) / Double(sent) - 0.5) < 0.05)
     #expect(
-      page.world.violations.isEmpty
-        && page.world.replicas.allSatisfy { $0.lastExecuted.number > 20 })
-    try page.play("duplicate *>* 0%")
-    #expect(page.faults == [])
+      harness.world.violations.isEmpty
+        && harness.world.replicas.allSatisfy { $0.lastExecuted.number > 20 })
+    try harness.play("duplicate *>* 0%")
+    #expect(harness.faults == [])
   }
 
-  @Test func `a per-replica timeout applies until the heal command resets it`() throws
-  {
-    var page = try ScenarioHarness(
+  @Test func `a per-replica timeout applies until the heal command resets it`() throws {
+    var harness = try ScenarioHarness(
       "latency=60ms scheme=ideal T=2s",
       "timeout R2 300ms\ncut R0>*\nrequest alice append x a\nrun 60ms\nfire alice retry\nrun 400ms")
-    #expect(page.faults == ["cut R0>*", "timeout R2 300ms"])
-    #expect(try page.holds("R2 changing 1 and not R1 changing 1 and not R3 changing 1"))
+    #expect(harness.faults == ["cut R0>*", "timeout R2 300ms"])
+    #expect(try harness.holds("R2 changing 1 and not R1 changing 1 and not R3 changing 1"))
     // R2 keeps its custom timeout across a crash and a change of rules.
-    try page.play("crash R2\nrule join off\nrule join on\nrestart R2")
-    #expect(page.world.replicas[2].settings.viewChangeTimeout == .milliseconds(300))
-    try page.play("heal")
-    #expect(page.faults == [])
-    #expect(page.world.replicas.allSatisfy { $0.settings == page.world.settings })
-    #expect(throws: CommandError.self) { try page.play("timeout R2 1ms") }
+    try harness.play("crash R2\nrule join off\nrule join on\nrestart R2")
+    #expect(harness.world.replicas[2].settings.viewChangeTimeout == .milliseconds(300))
+    try harness.play("heal")
+    #expect(harness.faults == [])
+    #expect(harness.world.replicas.allSatisfy { $0.settings == harness.world.settings })
+    #expect(throws: CommandError.self) { try harness.play("timeout R2 1ms") }
   }
 
   /// Compares the delays that the network applies with delays recomputed from the list of commands.
@@ -162,7 +161,7 @@ struct ScenarioHarness {
     for _ in 0..<60 {
       var world = World(
         Configuration(leastLatency: .milliseconds(1), mostLatency: .milliseconds(1)))
-      var said: [(text: String, pattern: LinkPattern, delay: Int)] = []
+      var delayCommands: [(text: String, pattern: LinkPattern, delay: Int)] = []
       for _ in 0..<6 {
         let ends = pick(["R0>*", "*>R1", "R0>R1", "R0<>R2", "*>*"])
         let kind = pick(["", "REQUEST ", "PRE-PREPARE "])
@@ -172,7 +171,7 @@ struct ScenarioHarness {
         let command = try Command(parsing: text, in: Vocabulary())
         guard case .delay(let pattern, _) = command else { continue }
         _ = try world.perform(command)
-        said.append((text, pattern, delay))
+        delayCommands.append((text, pattern, delay))
       }
       // A later unfiltered delay on a link overrides earlier delays for particular messages on that
       // link.
@@ -183,15 +182,17 @@ struct ScenarioHarness {
           continue
         }
         let link = Link(from, to)
-        let fitting = said.indices.filter {
-          said[$0].pattern.matches(link) && said[$0].pattern.only.matches(message)
+        let matching = delayCommands.indices.filter {
+          delayCommands[$0].pattern.matches(link) && delayCommands[$0].pattern.only.matches(message)
         }
-        let plain = fitting.last { said[$0].pattern.only == .everything }
-        let special = fitting.last { said[$0].pattern.only != .everything && $0 > plain ?? -1 }
-        let expected = (special ?? plain).map { said[$0].delay } ?? 0
+        let lastUnfiltered = matching.last { delayCommands[$0].pattern.only == .everything }
+        let laterFiltered = matching.last {
+          delayCommands[$0].pattern.only != .everything && $0 > lastUnfiltered ?? -1
+        }
+        let expected = (laterFiltered ?? lastUnfiltered).map { delayCommands[$0].delay } ?? 0
         #expect(
           due.microseconds - traceEvent.time.microseconds == 1_000 * (1 + expected),
-          "\(message.kind.rawValue) \(from)>\(to): \(said.map(\.text))")
+          "\(message.kind.rawValue) \(from)>\(to): \(delayCommands.map(\.text))")
       }
     }
   }
@@ -200,8 +201,8 @@ struct ScenarioHarness {
   func `each active network fault lists its command and the links it still affects`()
     throws
   {
-    var page = try ScenarioHarness()
-    try page.play(
+    var harness = try ScenarioHarness()
+    try harness.play(
       """
       partition R0 R1 | R2 R3
       lose R0>R1 10%
@@ -210,27 +211,28 @@ struct ScenarioHarness {
       delay R1>R0 100ms
       """)
     #expect(
-      page.faults == [
+      harness.faults == [
         "partition R0 R1 | R2 R3", "lose COMMIT R0>* 50%", "lose R0>R1 20%", "delay R1>R0 100ms",
       ])
-    #expect(page.world.networkFaults[0].links.count == 8)
-    try page.play("heal R0<>R2\nheal R0<>R3\ndelay R1>R0 0s")
-    #expect(page.faults == ["partition R0 R1 | R2 R3", "lose COMMIT R0>* 50%", "lose R0>R1 20%"])
+    #expect(harness.world.networkFaults[0].links.count == 8)
+    try harness.play("heal R0<>R2\nheal R0<>R3\ndelay R1>R0 0s")
     #expect(
-      page.world.networkFaults[0].links
+      harness.faults == ["partition R0 R1 | R2 R3", "lose COMMIT R0>* 50%", "lose R0>R1 20%"])
+    #expect(
+      harness.world.networkFaults[0].links
         == [(1, 2), (1, 3), (2, 1), (3, 1)].map {
           Link(.replica(ReplicaID($0.0)), .replica(ReplicaID($0.1)))
         })
-    try page.play("heal")
-    #expect(page.world.networkFaults.isEmpty)
+    try harness.play("heal")
+    #expect(harness.world.networkFaults.isEmpty)
   }
 
   @Test func `a partitioned client reaches all its groups, and an unlisted one every replica`()
     throws
   {
-    var page = try ScenarioHarness(
+    var harness = try ScenarioHarness(
       "n=7 clients=3 scheme=ideal", "partition R0 R1 bob | R2 R3 bob carol | R4 R5")
-    let cut = Set(page.world.linkFaults.map { "\($0.from)>\($0.to)" })
+    let cut = Set(harness.world.linkFaults.map { "\($0.from)>\($0.to)" })
     for replica in 0..<7 {
       #expect(!cut.contains("alice>R\(replica)") && !cut.contains("R\(replica)>alice"))
       #expect(cut.contains("bob>R\(replica)") == [4, 5].contains(replica))
@@ -238,7 +240,7 @@ struct ScenarioHarness {
     }
     // R6 is not listed, so it joins the first group.
     #expect(!cut.contains("R6>R0") && cut.contains("R6>R2") && cut.contains("R6>R4"))
-    try page.play("request alice append x a\nrun 100ms")
-    #expect(try page.holds("R0 pre-prepared 1"))
+    try harness.play("request alice append x a\nrun 100ms")
+    #expect(try harness.holds("R0 pre-prepared 1"))
   }
 }

@@ -13,8 +13,8 @@ import Testing
     try testCluster.run(500)
 
     #expect(testCluster.answers(to: alice).last?.hasPrefix("abcde from") == true)
-    #expect(testCluster.held(.timeout).isEmpty)
-    #expect(testCluster.held(.rebroadcast).isEmpty)
+    #expect(testCluster.replicas(thatTriggered: .timeout).isEmpty)
+    #expect(testCluster.replicas(thatTriggered: .rebroadcast).isEmpty)
     for replica in [r0, r1, r2] {
       #expect(testCluster.replica(replica).view == v0)
       #expect(testCluster.replica(replica).lastExecuted == SequenceNumber(5))
@@ -22,7 +22,9 @@ import Testing
     }
   }
 
-  @Test func `a backup that already has all votes executes as soon as the PRE-PREPARE arrives`() throws {
+  @Test func `a backup that already has all votes executes as soon as the PRE-PREPARE arrives`()
+    throws
+  {
     var testCluster = TestCluster()
     try testCluster.request(alice, "a")
     try testCluster.run(70)
@@ -59,7 +61,7 @@ import Testing
     try testCluster.run(until: .accepted(alice, 3))
     try testCluster.run(300)
     #expect(testCluster.executed(by: r3) == [])
-    #expect(testCluster.held(.timeout).isEmpty)
+    #expect(testCluster.replicas(thatTriggered: .timeout).isEmpty)
 
     try testCluster.heal()
     try testCluster.request(bob, "d")

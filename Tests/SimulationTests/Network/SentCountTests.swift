@@ -8,13 +8,13 @@ import Testing
 @Suite struct `Counting sent messages` {
   /// Replays a random faulty run into a history, and returns it with an exact pattern for each
   /// message sent at each step.
-  private func storm(_ seed: UInt64) -> (history: History, sent: [[LinkPattern]]) {
+  private func randomHistory(_ seed: UInt64) -> (history: History, sent: [[LinkPattern]]) {
     var walk = RandomWalk(seed: seed)
     walk.injectFaults(rounds: 60)
     var history = History(walk.world.configuration)
     for command in walk.trial.commands { _ = try? history.perform(command) }
-    let sent = history.traceEvents(in: 1...history.end).map { those in
-      those.compactMap { traceEvent -> LinkPattern? in
+    let sent = history.traceEvents(in: 1...history.end).map { events in
+      events.compactMap { traceEvent -> LinkPattern? in
         guard case .send(_, let message, let from, let to, _) = traceEvent.kind else { return nil }
         return LinkPattern(
           from: from, to: to,
@@ -28,40 +28,43 @@ import Testing
 
   /// Returns a pattern that matches `message`, with a random subset of its fields replaced by
   /// wildcards.
-  private func pattern(like one: LinkPattern, _ randomSource: inout RandomSource) -> LinkPattern {
+  private func pattern(like message: LinkPattern, _ randomSource: inout RandomSource) -> LinkPattern
+  {
     LinkPattern(
-      from: randomSource.chance(50) ? one.from : nil, to: randomSource.chance(30) ? one.to : nil,
+      from: randomSource.chance(50) ? message.from : nil,
+      to: randomSource.chance(30) ? message.to : nil,
       only: MessageFilter(
-        randomSource.chance(80) ? one.only.kind : nil,
-        views: randomSource.chance(30) ? one.only.views : nil,
-        numbers: randomSource.chance(30) ? one.only.numbers : nil))
+        randomSource.chance(80) ? message.only.kind : nil,
+        views: randomSource.chance(30) ? message.only.views : nil,
+        numbers: randomSource.chance(30) ? message.only.numbers : nil))
   }
 
-  private func belongs(_ one: LinkPattern, to pattern: LinkPattern) -> Bool {
-    (pattern.from == nil || pattern.from == one.from)
-      && (pattern.to == nil || pattern.to == one.to)
-      && (pattern.only.kind == nil || pattern.only.kind == one.only.kind)
-      && (pattern.only.views == nil || pattern.only.views == one.only.views)
-      && (pattern.only.numbers == nil || pattern.only.numbers == one.only.numbers)
+  private func belongs(_ message: LinkPattern, to pattern: LinkPattern) -> Bool {
+    (pattern.from == nil || pattern.from == message.from)
+      && (pattern.to == nil || pattern.to == message.to)
+      && (pattern.only.kind == nil || pattern.only.kind == message.only.kind)
+      && (pattern.only.views == nil || pattern.only.views == message.only.views)
+      && (pattern.only.numbers == nil || pattern.only.numbers == message.only.numbers)
   }
 
   @Test(arguments: 0..<4)
-  func `a run until a sent-message count stops at the step that reaches the count`(part: Int) throws {
+  func `a run until a sent-message count stops at the step that reaches the count`(part: Int) throws
+  {
     for seed in Seeds.part(part, of: 4, outOf: 24) {
-      var (history, sent) = storm(seed)
+      var (history, sent) = randomHistory(seed)
       var randomSource = RandomSource(seed)
       for _ in 0..<20 {
         let pattern = pattern(
-          like: randomSource.one(of: sent.filter { !$0.isEmpty }.joined() + []), &randomSource)
+          like: randomSource.element(of: sent.filter { !$0.isEmpty }.joined() + []), &randomSource)
         var counts = [0]
-        for those in sent {
-          counts.append(counts[counts.count - 1] + those.count { belongs($0, to: pattern) })
+        for stepMessages in sent {
+          counts.append(counts[counts.count - 1] + stepMessages.count { belongs($0, to: pattern) })
         }
         let start = randomSource.below(history.end)
         history.seek(start)
-        guard let most = counts.last, most > counts[start] else { continue }
-        let wanted = randomSource.number(counts[start] + 1...most)
-        let condition = Condition.sent(pattern, .atLeast, wanted)
+        guard let total = counts.last, total > counts[start] else { continue }
+        let targetCount = randomSource.number(counts[start] + 1...total)
+        let condition = Condition.sent(pattern, .atLeast, targetCount)
         if randomSource.chance(50) {
           _ = try history.perform(.runUntil(condition, within: nil))
         } else {
@@ -69,8 +72,8 @@ import Testing
           _ = try history.perform(.run(.seconds(3_600)))
           try history.perform(.breakOff(nil))
         }
-        if counts.firstIndex(where: { $0 >= wanted }) != history.step {
-          fail("\(pattern) \(wanted) times from step \(start): ended at \(history.step)", seed)
+        if counts.firstIndex(where: { $0 >= targetCount }) != history.step {
+          fail("\(pattern) \(targetCount) times from step \(start): ended at \(history.step)", seed)
         }
         if !history.world.holds(.sent(pattern, .equal, counts[history.step])) {
           fail("\(pattern) at \(history.step): not \(counts[history.step])", seed)

@@ -13,7 +13,7 @@ enum FaultyCluster: CaseIterable {
       return walk.world
     }
     var walk = RandomWalk(seed: seed, mixed: true)
-    walk.injectAimedFaults()
+    walk.injectTargetedFaults()
     return walk.world
   }
 }

@@ -15,11 +15,11 @@ extension Fuzzer {
       to = .replica(victim)
       message = self.message()
     } else if randomSource.chance(10) {
-      let client = randomSource.one(of: world.clients).id
+      let client = randomSource.element(of: world.clients).id
       to = .client(client)
       message = randomSource.chance(80) ? .reply(reply(to: client)) : self.message()
     } else {
-      to = .replica(randomSource.one(of: world.cluster.replicas.filter { !world.isFaulty($0) }))
+      to = .replica(randomSource.element(of: world.cluster.replicas.filter { !world.isFaulty($0) }))
       message = self.message()
     }
     return deliver(message, to: to, in: &world)
@@ -31,7 +31,7 @@ extension Fuzzer {
     var traceEvents: [TraceEvent] = []
     world.deliver(
       Envelope(
-        message: message, id: 0, sent: world.now, due: world.now, from: .replica(own), to: to,
+        message: message, id: 0, sent: world.now, due: world.now, from: .replica(sender), to: to,
         heldByLink: false), &traceEvents)
     return traceEvents.contains { if case .receive = $0.kind { true } else { false } }
   }
@@ -42,7 +42,7 @@ extension World {
   /// already faulty.
   ///
   /// Returns the victim.
-  mutating func surroundOne(_ seed: UInt64) throws -> ReplicaID {
+  mutating func silenceAllButOne(seed: UInt64) throws -> ReplicaID {
     let victim = cluster.replicas[Int(seed) % cluster.replicaCount]
     if isCrashed(victim) { _ = try perform(.restart(victim)) }
     for replica in cluster.replicas where replica != victim && !isFaulty(replica) {
@@ -54,20 +54,21 @@ extension World {
   /// Sends fuzzed messages from random replicas to `victim`, occasionally firing its timers.
   ///
   /// Returns the number of messages that the victim processed.
-  mutating func besiege(
-    _ victim: ReplicaID, rounds: Int, each perRound: Int, _ randomSource: inout RandomSource
+  mutating func fuzz(
+    _ victim: ReplicaID, rounds: Int, messagesPerRound messageCount: Int,
+    _ randomSource: inout RandomSource
   ) throws -> Int {
-    var judged = 0
+    var processedCount = 0
     for _ in 0..<rounds {
       // Rebuild the fuzzer each round, so that it draws on the current state of the simulation.
-      var fuzzer = Fuzzer(self, as: randomSource.one(of: cluster.replicas), randomSource)
-      for _ in 0..<perRound where fuzzer.deliver(to: victim, in: &self) { judged += 1 }
+      var fuzzer = Fuzzer(self, as: randomSource.element(of: cluster.replicas), randomSource)
+      for _ in 0..<messageCount where fuzzer.deliver(to: victim, in: &self) { processedCount += 1 }
       randomSource = fuzzer.randomSource
       for name in [TimerName.viewChange, .resend] where randomSource.chance(10) {
         _ = try perform(.fire(.replica(victim), name))
       }
       for _ in 0..<4 { _ = try? perform(.step) }
     }
-    return judged
+    return processedCount
   }
 }

@@ -9,83 +9,86 @@ struct Fuzzer {
   let world: World
   /// The Byzantine replica's key, which is the only key that the fuzzer signs with.
   let key: Signer
-  let own: ReplicaID
+  let sender: ReplicaID
   /// Genuine messages, taken from the network and the replicas' logs, that the fuzzer can replay.
-  let heard: [Message]
+  let observedMessages: [Message]
   private let digests: [Digest]
 
-  init(_ world: World, as own: ReplicaID, _ randomSource: RandomSource) {
+  init(_ world: World, as sender: ReplicaID, _ randomSource: RandomSource) {
     self.randomSource = randomSource
     self.world = world
-    self.own = own
-    key = world.replicas[own.index].signer
-    var heard = world.inFlight.map(\.message)
+    self.sender = sender
+    key = world.replicas[sender.index].signer
+    var observedMessages = world.inFlight.map(\.message)
     var digests = [Batch.null.digest, Digest(of: [1, 2, 3])]
     for replica in world.replicas {
       for slot in replica.log.slots {
-        if let prePrepare = slot.prePrepare { heard.append(.prePrepare(prePrepare, slot.batch)) }
-        heard += slot.prepares.map { .prepare($0) } + slot.commits.map { .commit($0) }
+        if let prePrepare = slot.prePrepare {
+          observedMessages.append(.prePrepare(prePrepare, slot.batch))
+        }
+        observedMessages += slot.prepares.map { .prepare($0) } + slot.commits.map { .commit($0) }
         digests += slot.batches.map(\.digest)
       }
-      heard += replica.checkpoints.map { .checkpoint($0) }
-      heard += replica.viewChanges.map { .viewChange($0) }
-      if let newView = replica.newView { heard.append(.newView(newView)) }
+      observedMessages += replica.checkpoints.map { .checkpoint($0) }
+      observedMessages += replica.viewChanges.map { .viewChange($0) }
+      if let newView = replica.newView { observedMessages.append(.newView(newView)) }
       digests += replica.ownCheckpoints.map(\.digest)
       digests.append(replica.state.digest)
     }
-    self.heard = heard
+    self.observedMessages = observedMessages
     self.digests = digests
   }
 
-  private mutating func maybe(_ percent: Int) -> Bool { randomSource.chance(percent) }
+  private mutating func chance(percent: Int) -> Bool { randomSource.chance(percent) }
 
-  private mutating func some<Value>(_ most: Int, _ make: (inout Self) -> Value) -> [Value] {
+  private mutating func list<Value>(upTo maxCount: Int, _ make: (inout Self) -> Value) -> [Value] {
     var values: [Value] = []
-    for _ in 0..<randomSource.number(0...most) { values.append(make(&self)) }
+    for _ in 0..<randomSource.number(0...maxCount) { values.append(make(&self)) }
     return values
   }
 
   // MARK: Fields
 
-  private mutating func number(near here: Int) -> Int {
-    if maybe(70) { return here &+ randomSource.number(-2...5) }
-    return randomSource.one(of: [
+  private mutating func number(near base: Int) -> Int {
+    if chance(percent: 70) { return base &+ randomSource.number(-2...5) }
+    return randomSource.element(of: [
       .min, .min + 1, -1_000_000, -256, -10, -1, 0, 1, 255, 256, 65_536, 1_000_000_000,
       Int(UInt32.max), 1 << 62, .max - 1, .max,
     ])
   }
 
   private mutating func view() -> View {
-    let here = randomSource.one(of: Array(world.replicas)).view
-    return View(number(near: here.number))
+    let base = randomSource.element(of: Array(world.replicas)).view
+    return View(number(near: base.number))
   }
 
   private mutating func sequence() -> SequenceNumber {
-    let replica = randomSource.one(of: Array(world.replicas))
-    let here = maybe(50) ? replica.lastExecuted : maybe(50) ? replica.low : replica.high
-    return SequenceNumber(number(near: here.number))
+    let replica = randomSource.element(of: Array(world.replicas))
+    let base =
+      chance(percent: 50) ? replica.lastExecuted : chance(percent: 50) ? replica.low : replica.high
+    return SequenceNumber(number(near: base.number))
   }
 
   private mutating func replica() -> ReplicaID {
-    if maybe(60) { return own }
-    return maybe(70)
-      ? randomSource.one(of: world.cluster.replicas)
-      : ReplicaID(randomSource.one(of: [4, 13, 15, 16, 64, 255]))
+    if chance(percent: 60) { return sender }
+    return chance(percent: 70)
+      ? randomSource.element(of: world.cluster.replicas)
+      : ReplicaID(randomSource.element(of: [4, 13, 15, 16, 64, 255]))
   }
 
-  private mutating func digest() -> Digest { randomSource.one(of: digests) }
+  private mutating func digest() -> Digest { randomSource.element(of: digests) }
 
   private mutating func request() -> Request {
-    let known = heard.compactMap { message -> Request? in
+    let genuine = observedMessages.compactMap { message -> Request? in
       switch message {
       case .request(let request): request
       case .prePrepare(_, let batch): batch?.requests.first
       default: nil
       }
     }
-    if maybe(50), !known.isEmpty { return randomSource.one(of: known) }
-    let client = ClientID(randomSource.one(of: [0, 1, 7, 63, 64, 255]))
-    let operation = randomSource.one(of: [
+    if chance(percent: 50), !genuine.isEmpty { return randomSource.element(of: genuine) }
+    let client = ClientID(randomSource.element(of: [0, 1, 7, 63, 64, 255]))
+    let operation = randomSource.element(of: [
       Operation.add(key: "x", amount: .max), .add(key: "x", amount: .min),
       .append(key: "", value: String(repeating: "é", count: 300)), .get(key: "x"),
       .delete(key: "\u{0}"),
@@ -93,84 +96,93 @@ struct Fuzzer {
     return Request(operation, timestamp: Timestamp(number(near: 1)), client: client, by: key)
   }
 
-  private mutating func batch() -> Batch { Batch(some(3) { $0.request() }) }
+  private mutating func batch() -> Batch { Batch(list(upTo: 3) { $0.request() }) }
 
   // MARK: Certificates
 
   private mutating func prepare() -> Prepare {
-    let known = heard.compactMap { if case .prepare(let vote) = $0 { vote } else { nil } }
-    if maybe(50), !known.isEmpty { return randomSource.one(of: known) }
+    let genuine = observedMessages.compactMap {
+      if case .prepare(let vote) = $0 { vote } else { nil }
+    }
+    if chance(percent: 50), !genuine.isEmpty { return randomSource.element(of: genuine) }
     return Prepare(
       view: view(), sequence: sequence(), digest: digest(), replica: replica(), by: key)
   }
 
   private mutating func prePrepare() -> PrePrepare {
-    let known = heard.compactMap { if case .prePrepare(let one, _) = $0 { one } else { nil } }
-    if maybe(50), !known.isEmpty { return randomSource.one(of: known) }
+    let genuine = observedMessages.compactMap {
+      if case .prePrepare(let payload, _) = $0 { payload } else { nil }
+    }
+    if chance(percent: 50), !genuine.isEmpty { return randomSource.element(of: genuine) }
     return PrePrepare(
       view: view(), sequence: sequence(), digest: digest(), replica: replica(), by: key)
   }
 
   private mutating func checkpoint() -> Checkpoint {
-    let known = heard.compactMap { if case .checkpoint(let one) = $0 { one } else { nil } }
-    if maybe(50), !known.isEmpty { return randomSource.one(of: known) }
+    let genuine = observedMessages.compactMap {
+      if case .checkpoint(let payload) = $0 { payload } else { nil }
+    }
+    if chance(percent: 50), !genuine.isEmpty { return randomSource.element(of: genuine) }
     let interval = world.settings.checkpointInterval
     let n = sequence().number
     return Checkpoint(
-      sequence: SequenceNumber(maybe(70) ? n / interval * interval : n), digest: digest(),
+      sequence: SequenceNumber(chance(percent: 70) ? n / interval * interval : n), digest: digest(),
       replica: replica(), by: key)
   }
 
   private mutating func proof() -> PreparedProof {
-    PreparedProof(prePrepare: prePrepare(), prepares: some(4) { $0.prepare() })
+    PreparedProof(prePrepare: prePrepare(), prepares: list(upTo: 4) { $0.prepare() })
   }
 
   private mutating func stable() -> StableProof {
     switch randomSource.below(3) {
     case 0: .start
-    case 1: randomSource.one(of: Array(world.replicas)).stable
+    case 1: randomSource.element(of: Array(world.replicas)).stable
     default:
       StableProof(
-        sequence: sequence(), digest: maybe(80) ? digest() : nil,
-        checkpoints: some(5) { $0.checkpoint() })
+        sequence: sequence(), digest: chance(percent: 80) ? digest() : nil,
+        checkpoints: list(upTo: 5) { $0.checkpoint() })
     }
   }
 
   private mutating func viewChange() -> ViewChange {
-    let known = heard.compactMap { if case .viewChange(let one) = $0 { one } else { nil } }
-    if maybe(50), !known.isEmpty { return randomSource.one(of: known) }
+    let genuine = observedMessages.compactMap {
+      if case .viewChange(let payload) = $0 { payload } else { nil }
+    }
+    if chance(percent: 50), !genuine.isEmpty { return randomSource.element(of: genuine) }
     return ViewChange(
-      view: view(), stable: stable(), prepared: some(4) { $0.proof() }, replica: replica(), by: key)
+      view: view(), stable: stable(), prepared: list(upTo: 4) { $0.proof() }, replica: replica(),
+      by: key)
   }
 
-  private mutating func lack() -> MissingMessages {
+  private mutating func missingMessages() -> MissingMessages {
     MissingMessages(
-      sequence: sequence(), hasPrePrepare: maybe(50),
+      sequence: sequence(), hasPrePrepare: chance(percent: 50),
       prepares: UInt16(truncatingIfNeeded: number(near: 0)),
       commits: UInt16(truncatingIfNeeded: number(near: 0)))
   }
 
   private mutating func item() -> FetchItem {
-    maybe(50) ? .batch(sequence(), digest()) : .state(sequence(), digest())
+    chance(percent: 50) ? .batch(sequence(), digest()) : .state(sequence(), digest())
   }
 
   private mutating func content() -> DataMessage.Content {
-    if maybe(50) { return .batch(batch()) }
-    if maybe(50) { return .state(randomSource.one(of: Array(world.replicas)).state) }
+    if chance(percent: 50) { return .batch(batch()) }
+    if chance(percent: 50) { return .state(randomSource.element(of: Array(world.replicas)).state) }
     var snapshot = Snapshot()
     _ = snapshot.store.execute(.add(key: "x", amount: .max))
     snapshot.replies[ClientID(255)] =
-      randomSource.one(of: Array(world.replicas)).state.replies.all.first?.entry
+      randomSource.element(of: Array(world.replicas)).state.replies.all.first?.entry
     return .state(snapshot)
   }
 
   // MARK: VR and Multi-Paxos messages
 
-  mutating func benign() -> CrashTolerantMessage {
-    CrashTolerantMessage(benignContent(), in: view(), from: replica(), by: key)
+  mutating func crashTolerantMessage() -> CrashTolerantMessage {
+    CrashTolerantMessage(crashTolerantContent(), in: view(), from: replica(), by: key)
   }
 
-  private mutating func benignContent() -> CrashTolerantMessage.Content {
+  private mutating func crashTolerantContent() -> CrashTolerantMessage.Content {
     switch number(near: 8) % 17 {
     case 0: .prepare(batch(), sequence(), committed: sequence())
     case 1: .prepareOk(sequence())
@@ -180,37 +192,41 @@ struct Fuzzer {
     case 5: .getState(after: sequence())
     case 6: .newState(viewLog())
     case 7: .recovery(nonce: number(near: 1))
-    case 8: .recoveryResponse(nonce: number(near: 1), maybe(50) ? viewLog() : nil)
+    case 8: .recoveryResponse(nonce: number(near: 1), chance(percent: 50) ? viewLog() : nil)
     case 9: .ask(from: sequence())
-    case 10: .promise(accepted())
+    case 10: .promise(acceptedEntries())
     case 11: .accept(batch(), sequence(), committed: sequence())
     case 12: .accepted(sequence())
     case 13: .nack
     case 14: .catchUp(from: sequence())
-    case 15: .learn(accepted())
+    case 15: .learn(acceptedEntries())
     default: .commit(sequence())
     }
   }
 
   private mutating func viewLog() -> ViewLog {
-    ViewLog(after: sequence(), some(4) { $0.batch() }, committed: sequence())
+    ViewLog(after: sequence(), list(upTo: 4) { $0.batch() }, committed: sequence())
   }
 
-  private mutating func accepted() -> [AcceptedEntry] {
-    some(4) { AcceptedEntry($0.sequence(), $0.view(), $0.batch(), isChosen: $0.maybe(30)) }
+  private mutating func acceptedEntries() -> [AcceptedEntry] {
+    list(upTo: 4) {
+      AcceptedEntry($0.sequence(), $0.view(), $0.batch(), isChosen: $0.chance(percent: 30))
+    }
   }
 
   // MARK: Messages
 
   mutating func message() -> Message {
-    if maybe(10), !heard.isEmpty { return randomSource.one(of: heard) }
-    return message(of: randomSource.one(of: Message.Kind.allCases))
+    if chance(percent: 10), !observedMessages.isEmpty {
+      return randomSource.element(of: observedMessages)
+    }
+    return message(of: randomSource.element(of: Message.Kind.allCases))
   }
 
   mutating func message(of kind: Message.Kind) -> Message {
     switch kind {
     case .request: .request(request())
-    case .prePrepare: .prePrepare(prePrepare(), maybe(70) ? batch() : nil)
+    case .prePrepare: .prePrepare(prePrepare(), chance(percent: 70) ? batch() : nil)
     case .prepare: .prepare(prepare())
     case .commit:
       .commit(
@@ -221,38 +237,43 @@ struct Fuzzer {
     case .newView:
       .newView(
         NewView(
-          view: view(), viewChanges: some(5) { $0.viewChange() },
-          prePrepares: some(5) { $0.prePrepare() }, replica: replica(), by: key))
+          view: view(), viewChanges: list(upTo: 5) { $0.viewChange() },
+          prePrepares: list(upTo: 5) { $0.prePrepare() }, replica: replica(), by: key))
     case .status:
       .status(
         Status(
-          view: view(), isActive: maybe(50), lowWatermark: sequence(), lastExecuted: sequence(),
-          lacks: some(5) { $0.lack() }, periods: number(near: 1), replica: replica(), by: key))
+          view: view(), isActive: chance(percent: 50), lowWatermark: sequence(),
+          lastExecuted: sequence(),
+          lacks: list(upTo: 5) { $0.missingMessages() }, periods: number(near: 1),
+          replica: replica(), by: key))
     case .fetch: .fetch(Fetch(item(), replica: replica(), by: key))
     case .data: .data(DataMessage(item(), content(), replica: replica(), by: key))
     case .epoch:
       .epoch(
         Epoch(
-          number(near: 1), proofs: some(3) { $0.epochProof() }, sender: .replica(replica()), by: key
+          number(near: 1), proofs: list(upTo: 3) { $0.epochProof() }, sender: .replica(replica()),
+          by: key
         ))
-    default: .benign(benign())
+    default: .benign(crashTolerantMessage())
     }
   }
 
   /// Returns a random proof for epoch 1, 2 or 3, whose members have valid replica IDs.
   private mutating func epochProof() -> EpochProof {
-    let members = Array(Set(some(6) { ReplicaID($0.randomSource.below(16)) } + [ReplicaID(0)]))
-      .sorted()
+    let members = Array(
+      Set(list(upTo: 6) { ReplicaID($0.randomSource.below(16)) } + [ReplicaID(0)])
+    )
+    .sorted()
     return EpochProof(
       members: Membership(epoch: 1 + randomSource.below(3), since: sequence(), leading: members),
-      service: digest(), checkpoints: some(5) { $0.checkpoint() })
+      service: digest(), checkpoints: list(upTo: 5) { $0.checkpoint() })
   }
 
   mutating func reply(to client: ClientID) -> Reply {
-    let last =
+    let lastTimestamp =
       client.index < world.clients.count ? world.clients[client.index].lastTimestamp : .init(1)
     return Reply(
-      view: view(), timestamp: Timestamp(number(near: last.number)), client: client,
-      replica: replica(), result: maybe(50) ? "LIE" : "", by: key)
+      view: view(), timestamp: Timestamp(number(near: lastTimestamp.number)), client: client,
+      replica: replica(), result: chance(percent: 50) ? "LIE" : "", by: key)
   }
 }

@@ -16,7 +16,7 @@ struct ReferenceHistory {
 
   /// The state after one step, with the action and the events that produced it.
   struct Node {
-    let deed: StepAction?
+    let action: StepAction?
     let world: World
     let traceEvents: [TraceEvent]
     /// The index of the branch that created this node.
@@ -26,7 +26,7 @@ struct ReferenceHistory {
   /// The nodes of all branches.
   private(set) var nodes: [Node]
   /// For each branch, the indices of its nodes from step 0 onwards.
-  private(set) var lines: [[Int]] = [[0]]
+  private(set) var paths: [[Int]] = [[0]]
   private(set) var branch = 0
   private(set) var step = 0
   var breakpoints: [Condition] = []
@@ -34,22 +34,22 @@ struct ReferenceHistory {
   var isStopped = false
 
   init(_ configuration: Configuration) {
-    nodes = [Node(deed: nil, world: World(configuration), traceEvents: [], owner: 0)]
+    nodes = [Node(action: nil, world: World(configuration), traceEvents: [], owner: 0)]
   }
 
-  var line: [Int] { lines[branch] }
-  var end: Int { line.count - 1 }
+  var path: [Int] { paths[branch] }
+  var end: Int { path.count - 1 }
   var world: World { world(at: step) }
-  func world(at step: Int) -> World { nodes[line[step]].world }
-  func traceEvents(of step: Int) -> [TraceEvent] { nodes[line[step]].traceEvents }
+  func world(at step: Int) -> World { nodes[path[step]].world }
+  func traceEvents(of step: Int) -> [TraceEvent] { nodes[path[step]].traceEvents }
 
   // MARK: Forward
 
   /// Returns the state and events that `action` would produce at the current step.
-  private func outcome(of deed: StepAction) throws(CommandError) -> (World, [TraceEvent]) {
+  private func outcome(of action: StepAction) throws(CommandError) -> (World, [TraceEvent]) {
     var world = world
     let traceEvents: [TraceEvent]
-    switch deed {
+    switch action {
     case .step: traceEvents = try world.perform(.step)
     case .wait(let instant):
       let pause = instant.microseconds - world.now.microseconds
@@ -61,28 +61,29 @@ struct ReferenceHistory {
     return (world, traceEvents)
   }
 
-  mutating func act(_ deed: StepAction) throws(CommandError) {
-    if step < end, nodes[line[step + 1]].deed == deed {
+  mutating func act(_ action: StepAction) throws(CommandError) {
+    if step < end, nodes[path[step + 1]].action == action {
       step += 1
       return
     }
-    let here = line[step]
+    let currentNode = path[step]
     // Switch to an existing branch that takes the same action from this node.
-    for other in lines.indices where lines[other].count > step + 1 && lines[other][step] == here {
-      let next = lines[other][step + 1]
-      if nodes[next].deed == deed {
+    for other in paths.indices
+    where paths[other].count > step + 1 && paths[other][step] == currentNode {
+      let next = paths[other][step + 1]
+      if nodes[next].action == action {
         branch = nodes[next].owner
         step += 1
         return
       }
     }
-    let (world, traceEvents) = try outcome(of: deed)
+    let (world, traceEvents) = try outcome(of: action)
     if step < end {
-      lines.append(Array(line[...step]))
-      branch = lines.count - 1
+      paths.append(Array(path[...step]))
+      branch = paths.count - 1
     }
-    nodes.append(Node(deed: deed, world: world, traceEvents: traceEvents, owner: branch))
-    lines[branch].append(nodes.count - 1)
+    nodes.append(Node(action: action, world: world, traceEvents: traceEvents, owner: branch))
+    paths[branch].append(nodes.count - 1)
     step += 1
   }
 
@@ -91,30 +92,32 @@ struct ReferenceHistory {
     world(at: step).holds(condition) && (step == 0 || !world(at: step - 1).holds(condition))
   }
 
-  private func breaks(at step: Int) -> Bool { breakpoints.contains { becomesTrue($0, at: step) } }
+  private func hitsBreakpoint(at step: Int) -> Bool {
+    breakpoints.contains { becomesTrue($0, at: step) }
+  }
 
   mutating func run(_ duration: Duration) throws(CommandError) {
     let limit = world.now + duration
     isStopped = false
-    while let deed = deedByItself(until: limit) {
-      try act(deed)
-      isStopped = breaks(at: step)
+    while let action = nextAction(until: limit) {
+      try act(action)
+      isStopped = hitsBreakpoint(at: step)
       if isStopped { return }
     }
     if step < end { return }
     guard world.now < limit else { return }
     try act(.wait(limit))
-    isStopped = breaks(at: step)
+    isStopped = hitsBreakpoint(at: step)
   }
 
   /// Returns the next recorded action, or else a step to the next event.
   ///
   /// Returns nil if that would pass `limit`.
-  private func deedByItself(until limit: Instant) -> StepAction? {
-    if step < end, let known = nodes[line[step + 1]].deed {
-      switch known {
-      case .command: return known
-      case .wait(let instant): return instant <= limit ? known : nil
+  private func nextAction(until limit: Instant) -> StepAction? {
+    if step < end, let recorded = nodes[path[step + 1]].action {
+      switch recorded {
+      case .command: return recorded
+      case .wait(let instant): return instant <= limit ? recorded : nil
       case .step: break
       }
     }
@@ -126,11 +129,11 @@ struct ReferenceHistory {
     let limit = world.now + duration
     isStopped = false
     while !world.holds(condition) {
-      guard let deed = deedByItself(until: limit) else {
+      guard let action = nextAction(until: limit) else {
         throw CommandError("the condition did not become true")
       }
-      try act(deed)
-      isStopped = breaks(at: step)
+      try act(action)
+      isStopped = hitsBreakpoint(at: step)
       if isStopped { return }
     }
   }
@@ -144,66 +147,67 @@ struct ReferenceHistory {
 
   /// Deletes the branch `target` and all its descendants.
   mutating func forget(_ target: Int) throws(CommandError) {
-    let kept = lines.indices.filter { index in
-      !lines[index].contains { nodes[$0].owner == target }
+    let kept = paths.indices.filter { index in
+      !paths[index].contains { nodes[$0].owner == target }
     }
-    guard target != 0, let place = kept.firstIndex(of: branch) else {
+    guard target != 0, let newIndex = kept.firstIndex(of: branch) else {
       throw CommandError("it cannot be forgotten")
     }
     for index in nodes.indices {
       nodes[index].owner = kept.firstIndex(of: nodes[index].owner) ?? -1
     }
-    lines = kept.map { lines[$0] }
-    branch = place
+    paths = kept.map { paths[$0] }
+    branch = newIndex
   }
 
   /// Returns the last step that two branches share.
-  func lastCommonStep(_ one: Int, _ other: Int) -> Int {
-    zip(lines[one], lines[other]).prefix { $0 == $1 }.count - 1
+  func lastCommonStep(_ first: Int, _ second: Int) -> Int {
+    zip(paths[first], paths[second]).prefix { $0 == $1 }.count - 1
   }
 
   // MARK: Back
 
   mutating func back(_ duration: Duration) {
     let target = world.now.microseconds - duration.microseconds
-    let there = (0..<step).last { world(at: $0).now.microseconds <= max(0, target) } ?? step - 1
-    step = (there..<step).last(where: breaks) ?? there
-    isStopped = breaks(at: step)
+    let targetStep =
+      (0..<step).last { world(at: $0).now.microseconds <= max(0, target) } ?? step - 1
+    step = (targetStep..<step).last(where: hitsBreakpoint) ?? targetStep
+    isStopped = hitsBreakpoint(at: step)
   }
 
   mutating func back(until condition: Condition) throws(CommandError) {
     isStopped = false
-    let stops = { [self] in becomesTrue(condition, at: $0) || breaks(at: $0) }
-    guard let found = (0..<step).last(where: stops) else {
+    let shouldStop = { [self] in becomesTrue(condition, at: $0) || hitsBreakpoint(at: $0) }
+    guard let found = (0..<step).last(where: shouldStop) else {
       throw CommandError("it did not become true")
     }
     step = found
-    isStopped = breaks(at: step)
+    isStopped = hitsBreakpoint(at: step)
   }
 
   // MARK: Navigation targets
 
   /// Returns every step of the current branch that matches `target`, by scanning all events.
-  func landmarks(_ landmark: NavigationTarget) -> [Int] {
+  func steps(matching target: NavigationTarget) -> [Int] {
     var seen: Set<[String]> = []
-    return (0..<line.count).filter { isLandmark(landmark, at: $0, &seen) }
+    return (0..<path.count).filter { stepMatches(target, at: $0, &seen) }
   }
 
-  private func isLandmark(
-    _ landmark: NavigationTarget, at step: Int, _ seen: inout Set<[String]>
+  private func stepMatches(
+    _ target: NavigationTarget, at step: Int, _ seen: inout Set<[String]>
   ) -> Bool {
     // Do not stop at the first match, because every event must be recorded in `seen`.
-    traceEvents(of: step).filter { self.is($0.kind.ofEither, landmark, &seen) }.count > 0
+    traceEvents(of: step).filter { self.is($0.kind.unwrappingTwin, target, &seen) }.count > 0
   }
 
   /// Returns whether an event matches `target`.
   ///
   /// A phase or view matches only the first time that any replica reaches it.
   private func `is`(
-    _ kind: TraceEvent.Kind, _ landmark: NavigationTarget, _ seen: inout Set<[String]>
+    _ kind: TraceEvent.Kind, _ target: NavigationTarget, _ seen: inout Set<[String]>
   ) -> Bool {
     func isNew(_ words: String...) -> Bool { seen.insert(words).inserted }
-    switch (landmark, kind) {
+    switch (target, kind) {
     case (.phase, .observed(_, .phase(let phase, let view, let n, let digest, _))):
       return isNew("\(phase)", "\(view)", "\(n)", "\(digest)")
     case (.phase, .observed(_, .executedBatch(let n, let digest))):
@@ -215,36 +219,36 @@ struct ReferenceHistory {
       return true
     case (.fault, .crash), (.fault, .restart), (.fault, .fault): return true
     case (.timeout, .timerFired(_, .viewChange)): return true
-    case (.refusal, .receive(_, _, _, _, let finding)),
-      (.refusal, .observed(_, .judgedLater(_, let finding))):
-      return finding.verdict == .refused
+    case (.refusal, .receive(_, _, _, _, let result)),
+      (.refusal, .observed(_, .judgedLater(_, let result))):
+      return result.verdict == .refused
     default: return false
     }
   }
 
-  mutating func next(_ landmark: NavigationTarget, farthest: Int) throws(CommandError) {
-    if let known = landmarks(landmark).first(where: { $0 > step }) {
-      step = known
+  mutating func next(_ target: NavigationTarget, farthest: Int) throws(CommandError) {
+    if let nextMatch = steps(matching: target).first(where: { $0 > step }) {
+      step = nextMatch
       return
     }
-    if landmark == .fault { throw CommandError("no such moment") }
+    if target == .fault { throw CommandError("no such moment") }
     // A failed search must leave the history unchanged.
     let before = self
     step = end
     var seen: Set<[String]> = []
-    for step in 0...end { _ = isLandmark(landmark, at: step, &seen) }
+    for step in 0...end { _ = stepMatches(target, at: step, &seen) }
     for _ in 0..<farthest where world.next?.due != nil {
       try act(.step)
-      if isLandmark(landmark, at: step, &seen) { return }
+      if stepMatches(target, at: step, &seen) { return }
     }
     self = before
     throw CommandError("no such moment")
   }
 
-  mutating func previous(_ landmark: NavigationTarget) throws(CommandError) {
-    guard let known = landmarks(landmark).last(where: { $0 < step }) else {
+  mutating func previous(_ target: NavigationTarget) throws(CommandError) {
+    guard let previousMatch = steps(matching: target).last(where: { $0 < step }) else {
       throw CommandError("no such moment")
     }
-    step = known
+    step = previousMatch
   }
 }

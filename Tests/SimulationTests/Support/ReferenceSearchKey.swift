@@ -28,8 +28,8 @@ struct ReferenceSearchKey: Hashable {
     var lines = [
       "\(replica.id) \(replica.view) \(replica.isActive) \(replica.enteredView) \(timers)",
       "\(replica.lastExecuted) \(replica.lastAssigned) \(replica.low) \(replica.high)",
-      "\(text(replica.state)) \(replica.waiting.map { text($0) }) \(replica.epochState.aheadOfWindow)",
-      "\(replica.isBehind) \(replica.hasProgressed ? 0 : replica.periodsInVain)",
+      "\(text(replica.state)) \(replica.waiting.map { text($0) }) \(replica.epochState.sendersAboveWindow)",
+      "\(replica.isBehind) \(replica.hasProgressed ? 0 : replica.periodsWithoutProgress)",
       "\(text(replica.stable)) \(text(replica.transfer)) \(world.isCrashed(replica.id))",
       "\(replica.settings.rulesOff.rules) \(replica.settings.viewChangeTimeout.microseconds)",
     ]
@@ -48,7 +48,7 @@ struct ReferenceSearchKey: Hashable {
     lines.append("\(replica.ownCheckpoints.map { "\($0.sequence) \($0.digest)" }.sorted())")
     lines.append("\(replica.checkpoints.map { text($0) }.sorted())")
     lines.append("\(replica.viewChanges.map { text(.viewChange($0)) }.sorted())")
-    lines.append("\(replica.future.map { text($0) }.sorted())")
+    lines.append("\(replica.bufferedMessages.map { text($0) }.sorted())")
     return lines
   }
 

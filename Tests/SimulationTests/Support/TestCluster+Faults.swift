@@ -22,18 +22,18 @@ extension TestCluster {
     var found: [String] = []
     for traceEvent in traceEvents {
       guard
-        case .receive(_, let message, .replica(sender), .replica(replica), let finding) =
+        case .receive(_, let message, .replica(sender), .replica(replica), let result) =
           traceEvent.kind, message.kind == kind,
         view == nil || message.view == view.map({ View($0) })
       else { continue }
-      let text = "\(finding.verdict.word) \(finding.rule.name)"
+      let text = "\(result.verdict.word) \(result.rule.name)"
       if found.last != text { found.append(text) }
     }
     return found
   }
 
   /// Returns the replicas that `replica` asked for a checkpoint's state, in order.
-  func asked(by replica: ReplicaID) -> [ReplicaID] {
+  func stateTransferSources(of replica: ReplicaID) -> [ReplicaID] {
     traceEvents.compactMap {
       if case .send(_, .fetch(let fetch), .replica(replica), .replica(let to), _) = $0.kind,
         case .state = fetch.item

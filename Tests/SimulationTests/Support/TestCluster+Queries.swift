@@ -55,14 +55,14 @@ extension TestCluster {
 
   /// Returns the number of votes that the replica had when sequence number `n` reached `phase` in a
   /// view.
-  func tally(_ replica: ReplicaID, _ phase: Phase, _ n: Int = 1, in view: Int = 0) -> Int? {
+  func voteCount(_ replica: ReplicaID, _ phase: Phase, _ n: Int = 1, in view: Int = 0) -> Int? {
     for traceEvent in traceEvents {
       if case .observed(
-        .replica(replica), .phase(phase, View(view), SequenceNumber(n), _, let finding)) =
+        .replica(replica), .phase(phase, View(view), SequenceNumber(n), _, let result)) =
         traceEvent
         .kind
       {
-        return finding.values[.have]
+        return result.values[.have]
       }
     }
     return nil
@@ -72,7 +72,7 @@ extension TestCluster {
   ///
   /// A row such as `1:alice/1 v0 R1 R2` gives the sequence number, the request, the view of its
   /// certificate and the replicas that sent the certificate. A gap is written `2:null`.
-  func selections(of view: Int) -> [[String]] {
+  func reproposals(inView view: Int) -> [[String]] {
     var found: [[String]] = []
     for traceEvent in traceEvents {
       guard case .observed(_, .view(View(view), true, let entrance?)) = traceEvent.kind else {
@@ -92,7 +92,7 @@ extension TestCluster {
   }
 
   /// Returns the replicas that entered `view`, in order.
-  func entered(_ view: Int) -> [ReplicaID] {
+  func replicas(thatEnteredView view: Int) -> [ReplicaID] {
     traceEvents.compactMap {
       if case .observed(.replica(let replica), .view(View(view), true, _)) = $0.kind {
         replica
@@ -103,7 +103,7 @@ extension TestCluster {
   }
 
   /// Returns the replicas that started a view change to `view`, in order.
-  func askedFor(_ view: Int) -> [ReplicaID] {
+  func replicas(thatAskedForView view: Int) -> [ReplicaID] {
     traceEvents.compactMap {
       if case .observed(.replica(let replica), .view(View(view), false, _)) = $0.kind {
         replica
@@ -114,10 +114,10 @@ extension TestCluster {
   }
 
   /// Returns the replicas at which `rule` was triggered, in order, once per occurrence.
-  func held(_ rule: Rule) -> [ReplicaID] {
+  func replicas(thatTriggered rule: Rule) -> [ReplicaID] {
     traceEvents.compactMap {
-      if case .observed(.replica(let replica), .held(let finding)) = $0.kind, finding.rule == rule,
-        finding.verdict == .accepted
+      if case .observed(.replica(let replica), .held(let result)) = $0.kind, result.rule == rule,
+        result.verdict == .accepted
       {
         replica
       } else {
@@ -127,12 +127,12 @@ extension TestCluster {
   }
 
   /// Returns how many messages the replica discarded under `rule`, as either invalid or redundant.
-  func dismissals(_ rule: Rule, by replica: ReplicaID) -> Int {
+  func discardCount(_ rule: Rule, by replica: ReplicaID) -> Int {
     traceEvents.count {
       switch $0.kind {
-      case .receive(_, _, _, .replica(replica), let finding),
-        .observed(.replica(replica), .judgedLater(_, let finding)):
-        finding.rule == rule && [.refused, .nothingNew].contains(finding.verdict)
+      case .receive(_, _, _, .replica(replica), let result),
+        .observed(.replica(replica), .judgedLater(_, let result)):
+        result.rule == rule && [.refused, .nothingNew].contains(result.verdict)
       default: false
       }
     }

@@ -98,7 +98,7 @@ struct TestCluster {
 }
 
 /// Names the digest of a batch that holds only the given request.
-func name(_ client: ClientID, _ timestamp: Int = 1) -> DigestName {
+func digestName(_ client: ClientID, _ timestamp: Int = 1) -> DigestName {
   .requests([RequestName(client, Timestamp(timestamp))])
 }
 

@@ -8,8 +8,8 @@ import Testing
   ///
   /// Checkpoint 2 is stable and sequence number 3 is prepared, so neither of the sets C and P is
   /// empty.
-  private func judged(_ alteration: String, of kind: String) throws -> RuleResult? {
-    var page = try ScenarioHarness(
+  private func resultOfAltering(_ alteration: String, in kind: String) throws -> RuleResult? {
+    var harness = try ScenarioHarness(
       "latency=60ms scheme=ideal K=2 L=4",
       """
       request alice append x a
@@ -23,21 +23,21 @@ import Testing
       cut R0>*
       run until R1 sent VIEW-CHANGE
       """)
-    let (line, recipient) = (
+    let (link, recipient) = (
       kind == "VIEW-CHANGE" ? "R1>R2" : "R1>R3", kind == "VIEW-CHANGE" ? 2 : 3
     )
-    if kind == "NEW-VIEW" { try page.play("run until sent NEW-VIEW within 60s") }
-    try page.play("alter \(kind) \(line) \(alteration)")
+    if kind == "NEW-VIEW" { try harness.play("run until sent NEW-VIEW within 60s") }
+    try harness.play("alter \(kind) \(link) \(alteration)")
     guard
-      let id = page.world.inFlight.first(where: {
+      let id = harness.world.inFlight.first(where: {
         $0.message.kind.rawValue == kind && $0.to == .replica(ReplicaID(recipient))
           && $0.from == .replica(ReplicaID(1))
       })?.id
     else { return nil }
-    let before = page.traceEvents.count
-    try page.play("deliver #\(id)")
-    for traceEvent in page.traceEvents[before...] {
-      if case .receive(id, _, _, _, let finding) = traceEvent.kind { return finding }
+    let before = harness.traceEvents.count
+    try harness.play("deliver #\(id)")
+    for traceEvent in harness.traceEvents[before...] {
+      if case .receive(id, _, _, _, let result) = traceEvent.kind { return result }
     }
     return nil
   }
@@ -55,17 +55,19 @@ import Testing
   func `an altered VIEW-CHANGE or NEW-VIEW is rejected by the rule that it breaks, if any`(
     kind: String, alteration: String, rule: Rule
   ) throws {
-    let finding = try #require(try judged(alteration, of: kind))
-    #expect(finding.rule == rule)
+    let result = try #require(try resultOfAltering(alteration, in: kind))
+    #expect(result.rule == rule)
     let isHarmless = rule == .viewChangeCounts
-    #expect((finding.verdict == .accepted) == isHarmless)
+    #expect((result.verdict == .accepted) == isHarmless)
   }
 
   @Test(arguments: [
     ("VIEW-CHANGE", "V R2 drop"), ("NEW-VIEW", "P 3 drop"), ("VIEW-CHANGE", "P 4 drop"),
     ("VIEW-CHANGE", "P 3 sender R2"), ("NEW-VIEW", "n 4"), ("VIEW-CHANGE", "C R9 drop"),
   ])
-  func `altering a field or entry that the message lacks is an error`(kind: String, alteration: String) {
-    #expect(throws: (any Error).self) { try judged(alteration, of: kind) }
+  func `altering a field or entry that the message lacks is an error`(
+    kind: String, alteration: String
+  ) {
+    #expect(throws: (any Error).self) { try resultOfAltering(alteration, in: kind) }
   }
 }

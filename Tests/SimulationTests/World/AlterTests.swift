@@ -5,7 +5,7 @@ import Testing
 @Suite struct `Altering one in-flight message` {
   /// Returns a cluster in which the COMMITs for alice's first request are in flight, and `faulty`
   /// is marked as faulty but behaves correctly.
-  private func commitsOnTheirWay(faulty: ReplicaID? = r3) throws -> TestCluster {
+  private func clusterWithCommitsInFlight(faulty: ReplicaID? = r3) throws -> TestCluster {
     var testCluster = TestCluster()
     if let faulty {
       try testCluster.perform(.silence(faulty))
@@ -20,7 +20,7 @@ import Testing
     .described(.commit, from: .replica(from), to: .replica(to), view: nil, sequence: nil)
   }
 
-  private func refusal(_ testCluster: TestCluster, _ command: Command) -> CommandError? {
+  private func commandError(_ testCluster: TestCluster, _ command: Command) -> CommandError? {
     var testCluster = testCluster
     return #expect(throws: CommandError.self) { try testCluster.perform(command) }
   }
@@ -35,45 +35,46 @@ import Testing
   func `altering a field affects only one recipient's copy of the message`(
     alteration: Alteration, rule: Rule, verdict: Verdict
   ) throws {
-    var testCluster = try commitsOnTheirWay()
+    var testCluster = try clusterWithCommitsInFlight()
     try testCluster.perform(.alter(commit(r3, r1), alteration))
     try testCluster.run(until: .accepted(alice))
     try testCluster.run(200)
 
-    func findings(_ recipient: ReplicaID) -> [RuleResult] {
+    func results(_ recipient: ReplicaID) -> [RuleResult] {
       testCluster.traceEvents.compactMap {
-        if case .receive(_, .commit, .replica(r3), .replica(recipient), let finding) = $0.kind {
-          finding
+        if case .receive(_, .commit, .replica(r3), .replica(recipient), let result) = $0.kind {
+          result
         } else {
           nil
         }
       }
     }
-    #expect(findings(r1).map(\.rule) == [rule])
-    #expect(findings(r1).map(\.verdict) == [verdict])
-    #expect(findings(r2).map(\.rule) == [.commitCounts])
+    #expect(results(r1).map(\.rule) == [rule])
+    #expect(results(r1).map(\.verdict) == [verdict])
+    #expect(results(r2).map(\.rule) == [.commitCounts])
     // The other three COMMITs still form a quorum.
     #expect(testCluster.executed(by: r1) == ["1:alice/1"])
     #expect(testCluster.world.violations.isEmpty)
   }
 
   @Test func `an altered vote is re-signed by its sender, but a corrupted vote is not`() throws {
-    var testCluster = try commitsOnTheirWay()
+    var testCluster = try clusterWithCommitsInFlight()
     try testCluster.perform(.alter(commit(r3, r1), .sequence(SequenceNumber(2))))
     let altered = try #require(
       testCluster.world.inFlight.first {
         $0.from == .replica(r3) && $0.to == .replica(r1) && $0.message.kind == .commit
       })
     #expect(altered.message.sequence == SequenceNumber(2))
-    #expect(altered.message.isOfAuthor)
+    #expect(altered.message.isFromClaimedSender)
     try testCluster.perform(.alter(.number(altered.id), .corrupt))
     let corrupt = try #require(testCluster.world.inFlight.first { $0.id == altered.id })
     #expect(corrupt.message.signedBy == nil)
     #expect(corrupt.due == altered.due)
   }
 
-  @Test func `the alter command can withhold, repeat or replace a message with a stale one`() throws {
-    var testCluster = try commitsOnTheirWay()
+  @Test func `the alter command can withhold, repeat or replace a message with a stale one`() throws
+  {
+    var testCluster = try clusterWithCommitsInFlight()
     try testCluster.perform(.alter(commit(r3, r1), .withheld))
     #expect(
       testCluster.traceEvents.contains {
@@ -87,7 +88,8 @@ import Testing
     try testCluster.run(until: .accepted(alice))
     try testCluster.run(700)
     #expect(
-      testCluster.dismissals(.withinWatermarks, by: r2) + testCluster.dismissals(.oneVote, by: r2)
+      testCluster.discardCount(.withinWatermarks, by: r2)
+        + testCluster.discardCount(.oneVote, by: r2)
         == 1)
 
     try testCluster.request(alice, "b")
@@ -109,15 +111,15 @@ import Testing
     try testCluster.request(alice, "a")
     try testCluster.request(bob, "b")
     try testCluster.run(70)
-    let pre = MessageReference.described(
+    let toR3 = MessageReference.described(
       .prePrepare, from: .replica(r0), to: .replica(r3), view: nil, sequence: n1)
-    try testCluster.perform(.alter(pre, .digest(name(bob))))
-    let second = MessageReference.described(
+    try testCluster.perform(.alter(toR3, .digest(digestName(bob))))
+    let toR2 = MessageReference.described(
       .prePrepare, from: .replica(r0), to: .replica(r2), view: nil, sequence: n1)
     // A bogus digest has no batch, so it no longer matches the attached request.
-    try testCluster.perform(.alter(second, .digest(.bogus)))
+    try testCluster.perform(.alter(toR2, .digest(.bogus)))
     try testCluster.run(70)
-    #expect(testCluster.dismissals(.digestMatches, by: r2) == 1)
+    #expect(testCluster.discardCount(.digestMatches, by: r2) == 1)
     #expect(testCluster.phase(r3) == "pre-prepared bob/1")
     #expect(testCluster.phase(r1) == "pre-prepared alice/1")
     try testCluster.run(until: .and(.accepted(alice), .accepted(bob)))
@@ -125,7 +127,7 @@ import Testing
   }
 
   @Test func `a client accepts the correct result despite one altered REPLY`() throws {
-    var testCluster = try commitsOnTheirWay()
+    var testCluster = try clusterWithCommitsInFlight()
     try testCluster.run(until: .executed(1, by: r3))
     let reply = MessageReference.described(
       .reply, from: .replica(r3), to: .client(alice), view: nil, sequence: nil)
@@ -138,29 +140,29 @@ import Testing
   @Test func `a correct sender's message can be corrupted but not otherwise altered`()
     throws
   {
-    var testCluster = try commitsOnTheirWay()
-    let refused = refusal(testCluster, .alter(commit(r1, r2), .view(View(3))))
-    #expect(refused?.reason == "R1 is correct, so its messages cannot be altered")
+    var testCluster = try clusterWithCommitsInFlight()
+    let error = commandError(testCluster, .alter(commit(r1, r2), .view(View(3))))
+    #expect(error?.reason == "R1 is correct, so its messages cannot be altered")
     #expect(
-      refused?.help
+      error?.help
         == "make it faulty with `silence R1`, `equivocate R1` or `forge`, or use `corrupt`, which works on any message"
     )
     // A corrupted message fails authentication, which has the same effect as losing it.
     try testCluster.perform(.alter(commit(r1, r2), .corrupt))
     try testCluster.run(until: .executed(1))
     try testCluster.run(100)
-    #expect(testCluster.dismissals(.authentic, by: r2) == 1)
+    #expect(testCluster.discardCount(.authentic, by: r2) == 1)
     #expect(!testCluster.world.isFaulty(r1))
   }
 
   @Test func `an impossible alteration is rejected with an explanation`() throws {
-    var testCluster = try commitsOnTheirWay()
+    var testCluster = try clusterWithCommitsInFlight()
     #expect(
-      refusal(testCluster, .alter(commit(r3, r1), .result("LIE")))?.description
+      commandError(testCluster, .alter(commit(r3, r1), .result("LIE")))?.description
         == "COMMIT has no result field to alter; you can alter view, n, digest and sender"
     )
     #expect(
-      refusal(testCluster, .alter(commit(r3, r1), .stale))?.reason.hasPrefix(
+      commandError(testCluster, .alter(commit(r3, r1), .stale))?.reason.hasPrefix(
         "R3 sent no other COMMIT to R1 before") == true)
     try testCluster.run(until: .executed(1))
     try testCluster.request(alice, "b")
@@ -168,16 +170,17 @@ import Testing
     let checkpoint = MessageReference.described(
       .checkpoint, from: .replica(r3), to: .replica(r1), view: nil, sequence: nil)
     #expect(
-      refusal(testCluster, .alter(checkpoint, .view(View(1))))?.description
+      commandError(testCluster, .alter(checkpoint, .view(View(1))))?.description
         == "CHECKPOINT has no view field to alter; you can alter n, digest and sender")
     try testCluster.request(bob, "c")
     let request = MessageReference.described(
       .request, from: .client(bob), to: .replica(r0), view: nil, sequence: nil)
     #expect(
-      refusal(testCluster, .alter(request, .withheld))?.reason
+      commandError(testCluster, .alter(request, .withheld))?.reason
         == "bob is correct, so its requests cannot be altered")
     #expect(
-      refusal(testCluster, .alter(.number(9_999), .corrupt))?.reason == "there is no message #9999")
+      commandError(testCluster, .alter(.number(9_999), .corrupt))?.reason
+        == "there is no message #9999")
   }
 
   @Test func `replaying delivered messages changes no replica's state`() throws {
@@ -207,7 +210,7 @@ import Testing
     }
     for id in votes.prefix(6) { try testCluster.perform(.duplicate(.number(id))) }
     try testCluster.run(100)
-    #expect([r0, r1, r2, r3].map { testCluster.dismissals(.sameView, by: $0) }.reduce(0, +) >= 6)
+    #expect([r0, r1, r2, r3].map { testCluster.discardCount(.sameView, by: $0) }.reduce(0, +) >= 6)
     #expect(testCluster.world.violations.isEmpty)
   }
 }

@@ -13,23 +13,23 @@ import Testing
     let replicas: Int
     let seed: UInt64
     let commands: [Command]
-    let expected: UInt64
+    let expectedHash: UInt64
 
     var testDescription: String { name }
   }
 
-  static let stories: [RecordedRun] = [
+  static let recordedRuns: [RecordedRun] = [
     RecordedRun(
       name: "calm, with batches", replicas: 4, seed: 1,
       commands: [.load(every: .milliseconds(40)), .run(.seconds(20))],
-      expected: 16483936275998170846),
+      expectedHash: 16483936275998170846),
     RecordedRun(
       name: "a primary crashes and comes back", replicas: 4, seed: 2,
       commands: [
         .load(every: .milliseconds(150)), .run(.seconds(4)), .crash(ReplicaID(0)),
         .run(.seconds(12)), .restart(ReplicaID(0)), .run(.seconds(20)),
       ],
-      expected: 13046983065288243017),
+      expectedHash: 13046983065288243017),
     RecordedRun(
       name: "cut off, left behind, state transfer", replicas: 4, seed: 3,
       commands: [
@@ -40,7 +40,7 @@ import Testing
         ]),
         .run(.seconds(20)), .heal(nil), .run(.seconds(10)),
       ],
-      expected: 13395289827862428769),
+      expectedHash: 13395289827862428769),
     RecordedRun(
       name: "loss on every link", replicas: 7, seed: 4,
       commands: [
@@ -48,7 +48,7 @@ import Testing
         .lose(LinkPattern(from: nil, to: nil), percent: 12), .run(.seconds(20)), .heal(nil),
         .run(.seconds(10)),
       ],
-      expected: 13355440802395811591),
+      expectedHash: 13355440802395811591),
     RecordedRun(
       name: "an equivocating primary", replicas: 4, seed: 5,
       commands: [
@@ -57,7 +57,7 @@ import Testing
         .request(ClientID(1), .append(key: "x", value: "b")),
         .run(.seconds(30)), .load(every: .milliseconds(250)), .run(.seconds(10)),
       ],
-      expected: 3614741582818944793),
+      expectedHash: 3614741582818944793),
     RecordedRun(
       name: "view changes among seven", replicas: 7, seed: 6,
       commands: [
@@ -67,7 +67,7 @@ import Testing
         .fire(.replica(ReplicaID(5)), .viewChange), .run(.seconds(10)), .restart(ReplicaID(0)),
         .run(.seconds(10)),
       ],
-      expected: 5797556062517039952),
+      expectedHash: 5797556062517039952),
     RecordedRun(
       name: "held and delayed links, a silent and an equivocating backup", replicas: 7, seed: 7,
       commands: [
@@ -77,26 +77,26 @@ import Testing
         .delay(LinkPattern(from: .replica(ReplicaID(1)), to: nil), by: .milliseconds(300)),
         .run(.seconds(15)), .heal(nil), .honest(ReplicaID(5)), .run(.seconds(10)),
       ],
-      expected: 18121491534451563186),
+      expectedHash: 18121491534451563186),
   ]
 
-  @Test(arguments: stories)
-  func `each recorded run reproduces its recorded trace hash`(_ story: RecordedRun) throws {
-    let cluster = try #require(Cluster(replicaCount: story.replicas))
-    var settings = Settings(cluster: cluster, batchSize: story.seed == 1 ? 4 : 1)
+  @Test(arguments: recordedRuns)
+  func `each recorded run reproduces its recorded trace hash`(_ recordedRun: RecordedRun) throws {
+    let cluster = try #require(Cluster(replicaCount: recordedRun.replicas))
+    var settings = Settings(cluster: cluster, batchSize: recordedRun.seed == 1 ? 4 : 1)
     settings.compatibility = .third
     var world = World(
       Configuration(
-        settings: settings, seed: story.seed,
+        settings: settings, seed: recordedRun.seed,
         clientCount: 4, scheme: .ideal))
     var hash = UInt64(0xCBF2_9CE4_8422_2325)
-    for command in story.commands {
+    for command in recordedRun.commands {
       for traceEvent in try world.perform(command) {
         for byte in Trace.line(traceEvent).utf8 {
           hash = (hash ^ UInt64(byte)) &* 0x100_0000_01B3
         }
       }
     }
-    #expect(hash == story.expected, "\(world)")
+    #expect(hash == recordedRun.expectedHash, "\(world)")
   }
 }

@@ -5,7 +5,7 @@ import Testing
 @Suite struct `Scenario conditions on messages, rules, disks and timers` {
   /// Returns a run whose primary has just crashed, with a request prepared at R1 and R2 but unknown
   /// to R3.
-  private func story() throws -> ScenarioHarness {
+  private func harnessBeforeViewChange() throws -> ScenarioHarness {
     try ScenarioHarness(
       "latency=60ms scheme=ideal K=2 L=4",
       """
@@ -20,55 +20,57 @@ import Testing
   }
 
   @Test func `conditions can inspect the sets C, P, V and O of view-change messages`() throws {
-    var page = try story()
-    #expect(try !page.holds("R1 P 1") && !page.holds("R1 P empty") && !page.holds("R1 O empty"))
-    try page.play("run until view 1 at any correct within 60s\nrun 200ms")
-    #expect(try page.holds("R1 P 1 alice/1 and R2 P 1 and R3 P empty and not R3 P 1"))
-    #expect(try page.holds("R1 P 1 and not R1 P 1 null and not R1 P 2"))
-    #expect(try page.holds("C empty at any correct and not R1 C R2"))
-    #expect(try page.holds("R1 V R2 and R1 V R3 and not R1 V R0 and R2 V R1"))
-    #expect(try page.holds("R1 O 1 alice/1 and R2 O 1 and not R1 O 2 and not R1 O empty"))
-    #expect(try page.holds("R1 sent VIEW-CHANGE v1 and not R1 sent VIEW-CHANGE v2"))
-    #expect(try page.holds("R1 sent NEW-VIEW v1 = 3 and sent NEW-VIEW R1>R2 <= 1"))
-    try page.play(
+    var harness = try harnessBeforeViewChange()
+    #expect(
+      try !harness.holds("R1 P 1") && !harness.holds("R1 P empty") && !harness.holds("R1 O empty"))
+    try harness.play("run until view 1 at any correct within 60s\nrun 200ms")
+    #expect(try harness.holds("R1 P 1 alice/1 and R2 P 1 and R3 P empty and not R3 P 1"))
+    #expect(try harness.holds("R1 P 1 and not R1 P 1 null and not R1 P 2"))
+    #expect(try harness.holds("C empty at any correct and not R1 C R2"))
+    #expect(try harness.holds("R1 V R2 and R1 V R3 and not R1 V R0 and R2 V R1"))
+    #expect(try harness.holds("R1 O 1 alice/1 and R2 O 1 and not R1 O 2 and not R1 O empty"))
+    #expect(try harness.holds("R1 sent VIEW-CHANGE v1 and not R1 sent VIEW-CHANGE v2"))
+    #expect(try harness.holds("R1 sent NEW-VIEW v1 = 3 and sent NEW-VIEW R1>R2 <= 1"))
+    try harness.play(
       "request bob append x b\nrequest bob append x c\nrun until R2 stable 2 within 60s\nfire R2 view-change"
     )
-    #expect(try page.holds("R2 C R1 and R2 C R2 and R2 sent VIEW-CHANGE n2 and not R2 P 1"))
+    #expect(try harness.holds("R2 C R1 and R2 C R2 and R2 sent VIEW-CHANGE n2 and not R2 P 1"))
   }
 
   @Test func `numeric conditions support exactly, at most and at least`() throws {
-    var page = try ScenarioHarness("latency=60ms scheme=ideal")
-    try page.play("request alice append x a\nrequest alice append x b\nrun until executed 2")
-    #expect(try page.holds("executed = 2 and R1 executed <= 2 and executed >= 1 and executed 1"))
-    #expect(try !page.holds("executed = 1 or R1 executed <= 1 or executed 3"))
-    #expect(try page.holds("view = 0 and view <= 3 and not changing <= 9 and stable = 0"))
-    try page.play("fire R3 view-change")
-    #expect(try page.holds("R3 changing = 1 and not R3 view <= 9 and view = 0 at any correct"))
+    var harness = try ScenarioHarness("latency=60ms scheme=ideal")
+    try harness.play("request alice append x a\nrequest alice append x b\nrun until executed 2")
+    #expect(try harness.holds("executed = 2 and R1 executed <= 2 and executed >= 1 and executed 1"))
+    #expect(try !harness.holds("executed = 1 or R1 executed <= 1 or executed 3"))
+    #expect(try harness.holds("view = 0 and view <= 3 and not changing <= 9 and stable = 0"))
+    try harness.play("fire R3 view-change")
+    #expect(try harness.holds("R3 changing = 1 and not R3 view <= 9 and view = 0 at any correct"))
   }
 
   @Test func `the "accepted" condition for a rule agrees with the rule coverage counts`() throws {
-    var page = try ScenarioHarness("latency=60ms scheme=ideal K=2 L=4")
-    try page.play("cut R3<>*")
-    for text in "abcdef" { try page.play("request alice append x \(text)") }
-    try page.play("run until executed 6 at any correct within 60s\nrun 500ms")
-    #expect(try !page.holds("R3 accepted state-transfer"))
-    try page.play("heal\nrequest bob get x\nrequest bob get x\nrun until R3 executed 6 within 60s")
-    #expect(try page.holds("R3 accepted state-transfer and not R0 accepted state-transfer"))
-    #expect(try page.holds("accepted state-transfer at any correct"))
+    var harness = try ScenarioHarness("latency=60ms scheme=ideal K=2 L=4")
+    try harness.play("cut R3<>*")
+    for text in "abcdef" { try harness.play("request alice append x \(text)") }
+    try harness.play("run until executed 6 at any correct within 60s\nrun 500ms")
+    #expect(try !harness.holds("R3 accepted state-transfer"))
+    try harness.play(
+      "heal\nrequest bob get x\nrequest bob get x\nrun until R3 executed 6 within 60s")
+    #expect(try harness.holds("R3 accepted state-transfer and not R0 accepted state-transfer"))
+    #expect(try harness.holds("accepted state-transfer at any correct"))
     // If the condition holds at some replica, the coverage must have counted that rule.
-    for rule in Rule.allCases where rule.isOf(.pbft) && rule.feature == nil {
-      let isSomewhere = try page.holds("accepted \(rule.name) at any correct")
-      if isSomewhere { #expect(page.world.coverage[rule].accepted > 0, "\(rule.name)") }
+    for rule in Rule.allCases where rule.applies(to: .pbft) && rule.feature == nil {
+      let holdsAtAnyReplica = try harness.holds("accepted \(rule.name) at any correct")
+      if holdsAtAnyReplica { #expect(harness.world.coverage[rule].accepted > 0, "\(rule.name)") }
     }
-    #expect(try page.holds("R0 accepted within-watermarks"))
+    #expect(try harness.holds("R0 accepted within-watermarks"))
   }
 
   @Test func `the "sent" condition counts the same messages as the trace`() throws {
-    var page = try ScenarioHarness(
+    var harness = try ScenarioHarness(
       "scheme=ideal seed=9 K=2 L=4 clients=3",
       "load 200ms\nlose *>* 10%\nrun 4s\ntwin R2 R0 | R1\nrun 1s\nfire R1 view-change\nfire R3 view-change\nrun 5s"
     )
-    try page.play("crash R0\nrun 5s")
+    try harness.play("crash R0\nrun 5s")
     struct Sent: Hashable {
       let kind: Message.Kind
       let from: Principal
@@ -76,52 +78,53 @@ import Testing
       let view: View?
       let n: SequenceNumber?
     }
-    let all = page.traceEvents.compactMap { traceEvent -> Sent? in
-      guard case .send(_, let message, let from, let to, _) = traceEvent.kind.ofEither else {
+    let allSent = harness.traceEvents.compactMap { traceEvent -> Sent? in
+      guard case .send(_, let message, let from, let to, _) = traceEvent.kind.unwrappingTwin else {
         return nil
       }
       return Sent(
         kind: message.kind, from: from, to: to, view: message.view, n: message.sequence)
     }
-    for kind in Message.Kind.all(under: page.world.settings) {
-      let ofKind = all.filter { $0.kind == kind }
-      #expect(try page.holds("sent \(kind.rawValue) = \(ofKind.count)"))
-      let ofOne = ofKind.filter { $0.from == .replica(ReplicaID(1)) }
-      #expect(try page.holds("R1 sent \(kind.rawValue) = \(ofOne.count)"))
-      let some = ofOne.filter { $0.view == View(1) && $0.to == .replica(ReplicaID(3)) }
-      #expect(try page.holds("sent \(kind.rawValue) R1>R3 v1 = \(some.count)"))
-      let numbered = ofKind.filter { $0.n.map { (2...5).contains($0.number) } ?? false }
-      #expect(try page.holds("sent \(kind.rawValue) n2..5 = \(numbered.count)"))
+    for kind in Message.Kind.all(under: harness.world.settings) {
+      let ofKind = allSent.filter { $0.kind == kind }
+      #expect(try harness.holds("sent \(kind.rawValue) = \(ofKind.count)"))
+      let fromR1 = ofKind.filter { $0.from == .replica(ReplicaID(1)) }
+      #expect(try harness.holds("R1 sent \(kind.rawValue) = \(fromR1.count)"))
+      let toR3InView1 = fromR1.filter { $0.view == View(1) && $0.to == .replica(ReplicaID(3)) }
+      #expect(try harness.holds("sent \(kind.rawValue) R1>R3 v1 = \(toR3InView1.count)"))
+      let inSequenceRange = ofKind.filter { $0.n.map { (2...5).contains($0.number) } ?? false }
+      #expect(try harness.holds("sent \(kind.rawValue) n2..5 = \(inSequenceRange.count)"))
     }
-    #expect(all.contains { $0.view == View(1) })
+    #expect(allSent.contains { $0.view == View(1) })
   }
 
   @Test func `the "disk" condition reflects what a replica has persisted`() throws {
-    var page = try ScenarioHarness("latency=60ms scheme=ideal K=2 L=4")
-    try page.play("request alice append x a\nrun until R1 pre-prepared 1")
-    #expect(try page.holds("R1 disk pre-prepared 1 alice/1 and not R1 disk prepared 1"))
-    try page.play("run until R1 executed 1")
-    #expect(try page.holds("R1 disk prepared 1 and R1 disk committed 1 alice/1 and R1 disk view 0"))
-    try page.play("fire R1 view-change")
+    var harness = try ScenarioHarness("latency=60ms scheme=ideal K=2 L=4")
+    try harness.play("request alice append x a\nrun until R1 pre-prepared 1")
+    #expect(try harness.holds("R1 disk pre-prepared 1 alice/1 and not R1 disk prepared 1"))
+    try harness.play("run until R1 executed 1")
     #expect(
-      try page.holds("R1 disk changing 1 and not R1 disk view 0 and disk view 0 at any correct"))
-    try page.play("crash R1\nrestart R1 amnesia")
-    #expect(try !page.holds("R1 disk prepared 1") && page.holds("R2 disk prepared 1"))
-    try page.play("request bob append x b\nrun until R2 stable 2 within 60s")
-    #expect(try page.holds("R2 disk stable 2 and not R2 disk stable 3"))
+      try harness.holds("R1 disk prepared 1 and R1 disk committed 1 alice/1 and R1 disk view 0"))
+    try harness.play("fire R1 view-change")
+    #expect(
+      try harness.holds("R1 disk changing 1 and not R1 disk view 0 and disk view 0 at any correct"))
+    try harness.play("crash R1\nrestart R1 amnesia")
+    #expect(try !harness.holds("R1 disk prepared 1") && harness.holds("R2 disk prepared 1"))
+    try harness.play("request bob append x b\nrun until R2 stable 2 within 60s")
+    #expect(try harness.holds("R2 disk stable 2 and not R2 disk stable 3"))
   }
 
   @Test func `the "timer" condition holds while the named timer is running`() throws {
-    var page = try ScenarioHarness("latency=60ms scheme=ideal")
-    #expect(try !page.holds("alice timer retry") && !page.holds("R1 timer view-change"))
-    try page.play("cut R0>*\nrequest alice append x a\nrun 60ms")
-    #expect(try page.holds("alice timer retry and not bob timer retry"))
-    try page.play("fire alice retry\nrun 60ms")
-    for alarm in page.world.pendingTimers {
-      #expect(try page.holds("\(alarm.owner) timer \(alarm.name.word)"))
+    var harness = try ScenarioHarness("latency=60ms scheme=ideal")
+    #expect(try !harness.holds("alice timer retry") && !harness.holds("R1 timer view-change"))
+    try harness.play("cut R0>*\nrequest alice append x a\nrun 60ms")
+    #expect(try harness.holds("alice timer retry and not bob timer retry"))
+    try harness.play("fire alice retry\nrun 60ms")
+    for timer in harness.world.pendingTimers {
+      #expect(try harness.holds("\(timer.owner) timer \(timer.name.word)"))
     }
-    #expect(try page.holds("R1 timer view-change and not R0 timer view-change"))
-    #expect(throws: CommandError.self) { try page.holds("R1 timer retry") }
-    #expect(throws: CommandError.self) { try page.holds("alice timer resend") }
+    #expect(try harness.holds("R1 timer view-change and not R0 timer view-change"))
+    #expect(throws: CommandError.self) { try harness.holds("R1 timer retry") }
+    #expect(throws: CommandError.self) { try harness.holds("alice timer resend") }
   }
 }

@@ -27,7 +27,7 @@ import Testing
     ("", "violated held-once", "protocol=vr"),
   ])
   func `an impossible condition is rejected with the name of the setting that it needs`(
-    settings: String, condition: String, needed: String
+    settings: String, condition: String, requiredSetting: String
   ) throws {
     for lines in [
       "expect not \(condition)", "run until idle or \(condition)",
@@ -35,13 +35,13 @@ import Testing
       "free \"Try it.\"\nwhen \(condition) say \"There.\"",
     ] {
       let failure = try play("world \(settings)\n\(lines)\n").outcomes.first?.failure
-      #expect(failure?.contains("it needs \(needed)") == true, "\(lines)")
+      #expect(failure?.contains("it needs \(requiredSetting)") == true, "\(lines)")
     }
     let error = #expect(throws: LanguageError.self) {
       try play("world \(settings)\nbreak \(condition)\n")
     }
-    #expect(error.map { "\($0)" }?.contains("it needs \(needed)") == true)
-    #expect(try play("world \(needed)\nexpect not \(condition)\n").passed)
+    #expect(error.map { "\($0)" }?.contains("it needs \(requiredSetting)") == true)
+    #expect(try play("world \(requiredSetting)\nexpect not \(condition)\n").passed)
     #expect(try play("world \(settings) compat=93a83adb\nexpect not \(condition)\n").passed)
   }
 
@@ -54,7 +54,7 @@ import Testing
   }
 
   @Test func `a condition rejected as impossible never holds in a random run`() {
-    var (refused, held) = (0, 0)
+    var (rejectedCount, trueCount) = (0, 0)
     for seed in Seeds.part(0, of: 1, outOf: 60) {
       var walk = RandomWalk(seed: seed, mixed: seed % 2 == 0)
       walk.finish()
@@ -67,16 +67,20 @@ import Testing
         Condition.sent(LinkPattern(from: nil, to: nil, only: MessageFilter($0)), .atLeast, 1)
       }
       for condition in rules + messages {
-        let isRefused = (try? walk.world.resolve(condition)) == nil
+        let isRefused = (try? walk.world.validate(condition)) == nil
         let holds = walk.world.holds(condition)
         if isRefused && holds { fail("`\(condition.text)` is refused, but holds", seed) }
-        (refused, held) = (refused + (isRefused ? 1 : 0), held + (holds ? 1 : 0))
+        (rejectedCount, trueCount) = (
+          rejectedCount + (isRefused ? 1 : 0), trueCount + (holds ? 1 : 0)
+        )
       }
     }
-    #expect(refused > 100 && held > 100)
+    #expect(rejectedCount > 100 && trueCount > 100)
   }
 
-  @Test func `a search can target linearizability even without tentative execution or fast reads`() throws {
+  @Test func `a search can target linearizability even without tentative execution or fast reads`()
+    throws
+  {
     let world = World(Configuration(settings: Settings(rulesOff: [.replyQuorum]), scheme: .ideal))
     var search = try AttackSearch(
       for: .violated(.linearizable), from: world, limits: SearchLimits(plans: 3_000))

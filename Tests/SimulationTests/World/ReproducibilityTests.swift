@@ -4,11 +4,6 @@ import Simulation
 import Testing
 
 @Suite struct `Reproducing runs and revisiting steps` {
-  private func worlds(scheme: Scheme = .ideal) -> (World, World) {
-    let configuration = Configuration(seed: 7, scheme: scheme)
-    return (World(configuration), World(configuration))
-  }
-
   private let script: [Command] = [
     .request(alice, .append(key: "x", value: "a")), .run(.milliseconds(120)),
     .lose(LinkPattern(from: .replica(r0), to: nil), percent: 30),
@@ -27,21 +22,23 @@ import Testing
 
   @Test(arguments: [1, 2, 3] as [UInt64])
   func `the same seed and commands give the same events`(seed: UInt64) {
-    var one = RandomWalk(seed: seed)
-    one.injectFaults(rounds: 60)
-    var configuration = one.world.configuration
-    var again = World(configuration)
-    var other = World(configuration)
+    var walk = RandomWalk(seed: seed)
+    walk.injectFaults(rounds: 60)
+    var configuration = walk.world.configuration
+    var replay = World(configuration)
+    var secondReplay = World(configuration)
     configuration.seed += 1
-    var different = World(configuration)
-    for command in one.trial.commands {
-      let first = try? again.perform(command)
-      #expect(first == (try? other.perform(command)))
-      _ = try? different.perform(command)
+    var withOtherSeed = World(configuration)
+    for command in walk.trial.commands {
+      let events = try? replay.perform(command)
+      #expect(events == (try? secondReplay.perform(command)))
+      _ = try? withOtherSeed.perform(command)
     }
-    #expect(again == one.world && again == other)
-    #expect(again.stateHash == one.world.stateHash && again.stateHash == other.stateHash)
-    #expect(different.inFlight != again.inFlight || different.pendingTimers != again.pendingTimers)
+    #expect(replay == walk.world && replay == secondReplay)
+    #expect(replay.stateHash == walk.world.stateHash && replay.stateHash == secondReplay.stateHash)
+    #expect(
+      withOtherSeed.inFlight != replay.inFlight
+        || withOtherSeed.pendingTimers != replay.pendingTimers)
   }
 
   @Test func `real and ideal signatures produce the same events`() throws {
@@ -57,35 +54,35 @@ import Testing
     scheme: Scheme
   ) throws {
     let configuration = Configuration(seed: 7, scheme: scheme)
-    var straight = History(configuration)
+    var history = History(configuration)
     var traceEvents: [[TraceEvent]] = [[]]
-    var worlds = [straight.world]
+    var worlds = [history.world]
     for command in script.prefix(scheme == .ideal ? script.count : 6) {
-      let those = try straight.perform(command)
-      var steps = Dictionary(grouping: those, by: \.step)
-      while traceEvents.count <= straight.step {
+      let events = try history.perform(command)
+      var steps = Dictionary(grouping: events, by: \.step)
+      while traceEvents.count <= history.step {
         traceEvents.append(steps.removeValue(forKey: traceEvents.count) ?? [])
       }
     }
-    var walked = straight
-    walked.seek(0)
-    for step in 1...straight.end {
-      walked.seek(step)
-      worlds.append(walked.world)
+    var cursor = history
+    cursor.seek(0)
+    for step in 1...history.end {
+      cursor.seek(step)
+      worlds.append(cursor.world)
     }
-    #expect(walked.world == straight.world)
+    #expect(cursor.world == history.world)
 
     var randomSource = RandomSource(1)
     for _ in 0..<25 {
-      let target = randomSource.below(straight.end + 1)
-      straight.seek(target)
-      #expect(straight.step == target)
-      #expect(straight.world == worlds[target])
-      let other = randomSource.below(straight.end) + 1
-      #expect(straight.traceEvents(of: other) == traceEvents[other])
-      #expect(straight.world(at: other) == worlds[other])
-      if randomSource.chance(50), straight.back() {
-        #expect(straight.world == worlds[target - 1])
+      let target = randomSource.below(history.end + 1)
+      history.seek(target)
+      #expect(history.step == target)
+      #expect(history.world == worlds[target])
+      let otherStep = randomSource.below(history.end) + 1
+      #expect(history.traceEvents(of: otherStep) == traceEvents[otherStep])
+      #expect(history.world(at: otherStep) == worlds[otherStep])
+      if randomSource.chance(50), history.back() {
+        #expect(history.world == worlds[target - 1])
       }
     }
   }

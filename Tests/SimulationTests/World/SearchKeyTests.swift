@@ -8,7 +8,7 @@ import Testing
   /// Returns a simulation under load with messages in flight.
   ///
   /// For even seeds the primary has crashed, which causes a view change.
-  private func busy(_ seed: UInt64) throws -> World {
+  private func busyWorld(_ seed: UInt64) throws -> World {
     let settings = Settings(checkpointInterval: 2, logSize: 4, assignAhead: 4)
     var world = World(
       Configuration(settings: settings, seed: seed, scheme: .ideal),
@@ -25,45 +25,57 @@ import Testing
   }
 
   @Test(arguments: 0..<2)
-  func `search keys are equal exactly when states match apart from order, time and randomness`(part: Int)
+  func `search keys are equal exactly when states match apart from order, time and randomness`(
+    part: Int
+  )
     throws
   {
-    var (ways, merged) = (0, 0)
+    var (transitionCount, revisitCount) = (0, 0)
     for seed in Seeds.part(part, of: 2, outOf: 12) {
       // Keep two copies of each state to detect stale caching: one computes its key after every
       // delivery, and the other only from scratch.
-      let start = try busy(seed)
-      var worlds = [(asked: start, unasked: start)]
-      var bits: [ReferenceSearchKey: SearchKey] = [:]
-      var texts: [SearchKey: ReferenceSearchKey] = [:]
+      let start = try busyWorld(seed)
+      var worlds = [(cached: start, uncached: start)]
+      var keysByReference: [ReferenceSearchKey: SearchKey] = [:]
+      var referencesByKey: [SearchKey: ReferenceSearchKey] = [:]
       var next = 0
       while next < worlds.count, next < 60 {
-        for id in worlds[next].asked.inFlight.map(\.id) {
-          var (asked, unasked) = worlds[next]
-          _ = try asked.perform(.deliver(.number(id)))
-          _ = try unasked.perform(.deliver(.number(id)))
-          let situation = asked.searchKey()
-          var fresh = unasked
-          if fresh.searchKey() != situation { fail("what was remembered no longer holds", seed) }
-          let text = ReferenceSearchKey(asked)
-          ways += 1
-          if let known = texts[situation], known != text {
-            let difference = zip(known.lines, text.lines).first { $0 != $1 }
+        for id in worlds[next].cached.inFlight.map(\.id) {
+          var (cached, uncached) = worlds[next]
+          _ = try cached.perform(.deliver(.number(id)))
+          _ = try uncached.perform(.deliver(.number(id)))
+          let key = cached.searchKey()
+          var fresh = uncached
+          if fresh.searchKey() != key { fail("what was remembered no longer holds", seed) }
+          let reference = ReferenceSearchKey(cached)
+          transitionCount += 1
+          if let previous = referencesByKey[key], previous != reference {
+            let difference = zip(previous.lines, reference.lines).first { $0 != $1 }
             fail("two situations are one: \(difference.map { "\($0)" } ?? "")", seed)
           }
-          if let known = bits[text], known != situation { fail("one situation is two", seed) }
-          if texts[situation] == nil { worlds.append((asked, unasked)) } else { merged += 1 }
-          (texts[situation], bits[text]) = (text, situation)
+          if let previous = keysByReference[reference], previous != key {
+            fail("one situation is two", seed)
+          }
+          if referencesByKey[key] == nil {
+            worlds.append((cached, uncached))
+          } else {
+            revisitCount += 1
+          }
+          (referencesByKey[key], keysByReference[reference]) = (reference, key)
         }
         next += 1
       }
     }
     // Many delivery orders must share a key, because merging them is the key's purpose.
-    if Seeds.chosen == nil { #expect(merged * 5 > ways && ways > 1_000, "\(merged) of \(ways)") }
+    if Seeds.fromEnvironment == nil {
+      #expect(
+        revisitCount * 5 > transitionCount && transitionCount > 1_000,
+        "\(revisitCount) of \(transitionCount)")
+    }
   }
 
   @Test func `different commands lead to different search keys`() throws {
-    let world = try busy(3)
+    let world = try busyWorld(3)
     let first = try #require(world.inFlight.first?.id)
     let link = LinkPattern(from: .replica(r1), to: .replica(r2))
     let commands: [Command] = [

@@ -11,7 +11,7 @@ import Testing
   static let runs: [[World]] =
     (1...40).map { (seed: UInt64) in
       var walk = RandomWalk(seed: seed, changingMembers: seed % 3 == 0, mixed: seed % 4 != 0)
-      if seed % 4 != 0 { walk.injectAimedFaults() } else { walk.injectFaults() }
+      if seed % 4 != 0 { walk.injectTargetedFaults() } else { walk.injectFaults() }
       return states(walk.world.configuration, walk.trial.commands)
     }
     + [states(Configuration(settings: Settings(of: .vr), scheme: .ideal), load), withRulesOff]
@@ -36,44 +36,49 @@ import Testing
   @Test func `a replica's hash and search key depend on all but the listed properties`() {
     let fields: [Field<Replica>] = [
       Field("id", \.id), Field("settings", \.settings), Field("signer", \.signer),
-      Field("tells", \.tells), Field("lastExecuted", \.lastExecuted), Field("state", \.state),
-      Field("waiting", \.waiting), Field("stable", \.stable), Field("undiscarded", \.undiscarded),
-      Field("ownCheckpoints", \.ownCheckpoints), Field("future", \.future),
+      Field("reporting", \.reporting), Field("lastExecuted", \.lastExecuted),
+      Field("state", \.state),
+      Field("waiting", \.waiting), Field("stable", \.stable),
+      Field("deferredStableProof", \.deferredStableProof),
+      Field("ownCheckpoints", \.ownCheckpoints), Field("bufferedMessages", \.bufferedMessages),
       Field("lastExecutionView", \.lastExecutionView), Field("transfer", \.transfer),
       Field("viewChangeTimer", \.viewChangeTimer), Field("epochProofs", \.epochProofs),
       Field("epochEnd", \.epochEnd), Field("clock", \.clock), Field("resendToken", \.resendToken),
-      Field("idleToken", \.idleToken), Field("resendMark", \.resendMark),
-      Field("isBehind", \.isBehind), Field("hasAskedForHelp", \.hasAskedForHelp),
-      Field("periodsInVain", \.periodsInVain), Field("lastToken", \.lastToken),
+      Field("idleToken", \.idleToken),
+      Field("progressAtResendTimerStart", \.progressAtResendTimerStart),
+      Field("isBehind", \.isBehind), Field("hasRequestedCatchUp", \.hasRequestedCatchUp),
+      Field("periodsWithoutProgress", \.periodsWithoutProgress),
+      Field("lastTimerToken", \.lastTimerToken),
       Field("keys", \.keys), Field("optimisationState", \.optimisationState),
       Field("epochState", \.epochState),
     ]
-    let ofEpoch: [Field<Replica>] = [
+    let epochFields: [Field<Replica>] = [
       Field("view", \.epochState.view), Field("isActive", \.epochState.isActive),
       Field("enteredView", \.epochState.enteredView), Field("log", \.epochState.log),
       Field("lastAssigned", \.epochState.lastAssigned),
       Field("checkpoints", \.epochState.checkpoints),
       Field("viewChanges", \.epochState.viewChanges), Field("newView", \.epochState.newView),
-      Field("timeoutsInVain", \.epochState.timeoutsInVain),
-      Field("successors", \.epochState.successors),
-      Field("aheadOfWindow", \.epochState.aheadOfWindow),
+      Field("consecutiveTimeouts", \.epochState.consecutiveTimeouts),
+      Field("successorsWithState", \.epochState.successorsWithState),
+      Field("sendersAboveWindow", \.epochState.sendersAboveWindow),
       Field("deferredProofs", \.epochState.deferredProofs),
       Field("askedForProofs", \.epochState.askedForProofs), Field("macs", \.epochState.macs),
     ]
     let samples = Self.runs.map { $0.flatMap(\.replicas) }
     #expect(
       fields.missing(from: samples[0][0]) == []
-        && ofEpoch.missing(from: samples[0][0].epochState) == [])
+        && epochFields.missing(from: samples[0][0].epochState) == [])
     // The hash may ignore these properties: the reporting options are constant in a run, `epochEnd`
     // follows from the state, and only release 0.1 hashes `lastExecutionView`.
     #expect(
-      (fields + ofEpoch).unnoticed(in: samples, by: hash) == [
-        "tells", "epochEnd", "lastExecutionView",
+      (fields + epochFields).ignoredFields(in: samples, by: hash) == [
+        "reporting", "epochEnd", "lastExecutionView",
       ])
     // The search key also ignores clocks, timeout counts and timer tokens.
     #expect(
-      (fields + ofEpoch).unnoticed(in: samples, by: \.situation) == [
-        "tells", "epochEnd", "lastExecutionView", "timeoutsInVain", "lastToken", "clock",
+      (fields + epochFields).ignoredFields(in: samples, by: \.situation) == [
+        "reporting", "epochEnd", "lastExecutionView", "consecutiveTimeouts", "lastTimerToken",
+        "clock",
       ])
   }
 
@@ -88,13 +93,16 @@ import Testing
       Field("optimisations", \.optimisations), Field("keyRefresh", \.keyRefresh),
       Field("compatibility", \.compatibility),
     ]
-    var released = Settings()
-    released.compatibility = .first
-    #expect(fields.unnoticed(in: [Self.runs.map { $0[0].settings } + [released]], by: hash) == [])
+    var firstRelease = Settings()
+    firstRelease.compatibility = .first
+    #expect(
+      fields.ignoredFields(in: [Self.runs.map { $0[0].settings } + [firstRelease]], by: hash) == [])
     // The cluster, disabled rules and primary order are checked separately below, because setting
     // one also updates the thresholds and the membership.
     #expect(
-      fields.missing(from: released) == ["cluster", "rulesOff", "primaries", "needs", "members"])
+      fields.missing(from: firstRelease) == [
+        "cluster", "rulesOff", "primaries", "needs", "members",
+      ])
     let others = [
       Settings(), Settings(cluster: Cluster(replicaCount: 7) ?? .four), Settings(rulesOff: [.join]),
       Settings(primaries: .permuted(seed: 1)),
@@ -112,25 +120,29 @@ import Testing
     let samples = Self.runs.map { $0.flatMap(\.replicas).flatMap(\.log.slots) }
     // The tallies follow from the votes.
     #expect(fields.missing(from: Slot(for: .zero)) == ["prepareTally", "commitTally"])
-    #expect(fields.unnoticed(in: samples, by: hash) == [])
+    #expect(fields.ignoredFields(in: samples, by: hash) == [])
   }
 
   @Test func `a client's hash and search key depend on all but the listed properties`() {
     let fields: [Field<Client>] = [
       Field("id", \.id), Field("settings", \.settings), Field("signer", \.signer),
-      Field("outstanding", \.outstanding), Field("replies", \.replies), Field("others", \.others),
+      Field("outstanding", \.outstanding), Field("replies", \.replies),
+      Field("pipelined", \.pipelined),
       Field("queue", \.queue), Field("lastTimestamp", \.lastTimestamp),
       Field("accepted", \.accepted), Field("view", \.view), Field("retries", \.retries),
-      Field("token", \.token), Field("epochs", \.epochs), Field("wantedEpoch", \.wantedEpoch),
+      Field("retryTimerToken", \.retryTimerToken), Field("epochs", \.epochs),
+      Field("requestedEpoch", \.requestedEpoch),
       Field("isReading", \.isReading),
     ]
     let samples = Self.runs.map { $0.flatMap(\.clients) }
     #expect(fields.missing(from: samples[0][0]) == [])
     // The signer is derived from the client's ID, and the search key takes the settings from the
     // replicas.
-    #expect(fields.unnoticed(in: samples, by: hash) == ["signer"])
+    #expect(fields.ignoredFields(in: samples, by: hash) == ["signer"])
     #expect(
-      fields.unnoticed(in: samples, by: \.situation) == ["signer", "settings", "accepted", "token"])
+      fields.ignoredFields(in: samples, by: \.situation) == [
+        "signer", "settings", "accepted", "retryTimerToken",
+      ])
   }
 
   @Test func `a simulation's equality, hash and search key ignore only the listed properties`() {
@@ -144,9 +156,9 @@ import Testing
       Field("sharedRunRecord", \.sharedRunRecord), Field("twins", \.twins),
       Field("hasTwins", \.hasTwins), Field("recentDeliveries", \.recentDeliveries),
     ]
-    #expect(fields.unnoticed(in: Self.runs) { $0 } == [])
-    #expect(fields.unnoticed(in: Self.runs, by: \.stateHash) == ["step", "hasTwins"])
-    let outsideOfKey = fields.unnoticed(in: Self.runs) { world in
+    #expect(fields.ignoredFields(in: Self.runs) { $0 } == [])
+    #expect(fields.ignoredFields(in: Self.runs, by: \.stateHash) == ["step", "hasTwins"])
+    let outsideOfKey = fields.ignoredFields(in: Self.runs) { world in
       var world = world
       return world.searchKey()
     }
@@ -158,8 +170,9 @@ import Testing
     let messages = Set(worlds.flatMap(\.inFlight).map(\.message))
     #expect(messages.count > 1_000 && Set(messages.map(hash)).count == messages.count)
     for run in Self.runs {
-      for (one, next) in zip(run, run.dropFirst()) where one.activeFaults != next.activeFaults {
-        #expect(hash(one.activeFaults) != hash(next.activeFaults))
+      for (previous, next) in zip(run, run.dropFirst())
+      where previous.activeFaults != next.activeFaults {
+        #expect(hash(previous.activeFaults) != hash(next.activeFaults))
       }
     }
   }
@@ -195,16 +208,16 @@ extension Array {
   }
 
   /// Returns the names of the fields whose sampled changes never alter `key`.
-  fileprivate func unnoticed<Root>(in runs: [[Root]], by key: (Root) -> some Equatable) -> Set<
+  fileprivate func ignoredFields<Root>(in runs: [[Root]], by key: (Root) -> some Equatable) -> Set<
     String
   > where Element == Field<Root> {
-    let unnoticed = filter { field in
+    let ignored = filter { field in
       !runs.contains { run in
         zip(run, run.dropFirst()).contains { previous, next in
           [previous, run[0]].contains { field.copy($0, next).map { key($0) != key(next) } ?? false }
         }
       }
     }
-    return Set(unnoticed.map(\.name))
+    return Set(ignored.map(\.name))
   }
 }

@@ -6,17 +6,17 @@ import Testing
 
 @Suite struct `Equality and hashes of simulation states` {
   /// The publicly readable parts of a simulation that its state hash covers.
-  private struct Parts: Equatable {
+  private struct VisibleState: Equatable {
     let replicas: [Replica]
     let clients: [Client]
     let disks: [StableStorage]
     let twins: [Replica?]
     let inFlight: [Envelope]
-    let alarms: [PendingTimer]
+    let timers: [PendingTimer]
     let now: Instant
-    let flags: [Bool]
+    let crashedAndFaultyFlags: [Bool]
     let links: [LinkState]
-    let orders: [[ActiveFault.Behaviour]]
+    let faultBehaviours: [[ActiveFault.Behaviour]]
     let violations: [Violation]
 
     init(_ world: World) {
@@ -26,24 +26,26 @@ import Testing
       disks = ids.map(world.disk)
       twins = ids.map(world.twin)
       inFlight = world.inFlight
-      alarms = world.pendingTimers
+      timers = world.pendingTimers
       now = world.now
-      flags = ids.map(world.isCrashed) + ids.map(world.isFaulty)
+      crashedAndFaultyFlags = ids.map(world.isCrashed) + ids.map(world.isFaulty)
       links = world.linkFaults.map(\.state)
-      orders = ids.map { world.activeFaults(of: $0).map(\.order) }
+      faultBehaviours = ids.map { world.activeFaults(of: $0).map(\.behaviour) }
       violations = world.violations
     }
   }
 
   /// Returns the history of a random faulty run that includes a twin replica, and the state after
   /// each step.
-  private func walked(_ seed: UInt64, rounds: Int) throws -> (history: History, worlds: [World]) {
+  private func randomHistory(_ seed: UInt64, rounds: Int) throws -> (
+    history: History, worlds: [World]
+  ) {
     var walk = RandomWalk(seed: seed)
     walk.injectFaults(rounds: rounds)
     var randomSource = RandomSource(seed)
     var history = History(walk.world.configuration)
     var worlds = [history.world]
-    func forth(_ commands: [Command]) {
+    func performAndRecord(_ commands: [Command]) {
       for command in commands {
         var command = command
         if case .run(let duration) = command {
@@ -53,17 +55,17 @@ import Testing
             guard (try? history.perform(.step)) != nil else { break }
             worlds.append(history.world)
           }
-          let left = end.microseconds - history.world.now.microseconds
-          command = .run(Duration(microseconds: left))
+          let remaining = end.microseconds - history.world.now.microseconds
+          command = .run(Duration(microseconds: remaining))
         }
         let before = history.step
         _ = try? history.perform(command)
         if history.step > before { worlds.append(history.world) }
       }
     }
-    forth(walk.trial.commands)
-    forth([
-      .twin(randomSource.one(of: history.world.cluster.replicas), []), .run(.milliseconds(500)),
+    performAndRecord(walk.trial.commands)
+    performAndRecord([
+      .twin(randomSource.element(of: history.world.cluster.replicas), []), .run(.milliseconds(500)),
     ])
     return (history, worlds)
   }
@@ -71,7 +73,7 @@ import Testing
   @Test(arguments: 0..<4)
   func `revisiting a step gives an equal state and the same hash`(part: Int) throws {
     for seed in Seeds.part(part, of: 4, outOf: 12) {
-      var (history, worlds) = try walked(seed, rounds: 40)
+      var (history, worlds) = try randomHistory(seed, rounds: 40)
       guard worlds.count == history.end + 1 else {
         fail("\(worlds.count) worlds of \(history.end) steps", seed)
         continue
@@ -85,10 +87,10 @@ import Testing
         if history.world.stateHash != hashes[target] {
           fail("step \(target): \(history.world.stateHash), was \(hashes[target])", seed)
         }
-        let other = randomSource.below(history.end + 1)
-        let again = history.world(at: other)
-        if again != worlds[other] || again.stateHash != hashes[other] {
-          fail("step \(other) differs when only looked at", seed)
+        let otherStep = randomSource.below(history.end + 1)
+        let revisited = history.world(at: otherStep)
+        if revisited != worlds[otherStep] || revisited.stateHash != hashes[otherStep] {
+          fail("step \(otherStep) differs when only looked at", seed)
         }
       }
     }
@@ -96,15 +98,15 @@ import Testing
 
   @Test(arguments: 0..<4)
   func `two steps have the same hash only if their visible state is equal`(part: Int) throws {
-    var (moments, repetitions) = (0, 0)
+    var (stepCount, repetitions) = (0, 0)
     for seed in Seeds.part(part, of: 4, outOf: 24) {
-      let worlds = try walked(seed, rounds: 90).worlds
-      moments += worlds.count
+      let worlds = try randomHistory(seed, rounds: 90).worlds
+      stepCount += worlds.count
       var seen: [StateHash: Int] = [:]
       for (step, world) in worlds.enumerated() {
         if let earlier = seen[world.stateHash] {
           repetitions += 1
-          if Parts(world) != Parts(worlds[earlier]) {
+          if VisibleState(world) != VisibleState(worlds[earlier]) {
             fail("steps \(earlier) and \(step) both have \(world.stateHash)", seed)
           }
           if world == worlds[earlier] { fail("steps \(earlier) and \(step) are equal", seed) }
@@ -115,25 +117,25 @@ import Testing
       }
     }
     // Most steps change the state, so this check would catch a constant hash.
-    if Seeds.chosen == nil {
-      #expect(moments > 1_000 && repetitions * 10 < moments, "\(repetitions) of \(moments)")
+    if Seeds.fromEnvironment == nil {
+      #expect(stepCount > 1_000 && repetitions * 10 < stepCount, "\(repetitions) of \(stepCount)")
     }
   }
 
   @Test func `the state hash does not depend on how the state was reached`() throws {
-    let start = try busy()
+    let start = try busyWorld()
     let link = LinkPattern(from: .replica(r1), to: .replica(r2))
-    var (one, other) = (start, start)
-    for command: Command in [.crash(r3), .cut(link)] { _ = try one.perform(command) }
-    for command: Command in [.cut(link), .crash(r3)] { _ = try other.perform(command) }
-    #expect(one == other && one.stateHash == other.stateHash)
+    var (crashFirst, cutFirst) = (start, start)
+    for command: Command in [.crash(r3), .cut(link)] { _ = try crashFirst.perform(command) }
+    for command: Command in [.cut(link), .crash(r3)] { _ = try cutFirst.perform(command) }
+    #expect(crashFirst == cutFirst && crashFirst.stateHash == cutFirst.stateHash)
 
     // Adding and healing a fault takes two steps but restores the same hash.
-    var back = start
+    var healed = start
     let fault = Command.delay(link, by: .milliseconds(10))
-    for command in [fault, .heal(link)] { _ = try back.perform(command) }
-    #expect(back.stateHash == start.stateHash)
-    #expect(back != start && back.step == start.step + 2)
+    for command in [fault, .heal(link)] { _ = try healed.perform(command) }
+    #expect(healed.stateHash == start.stateHash)
+    #expect(healed != start && healed.step == start.step + 2)
   }
 
   @Test func `real and ideal signatures give equal states and hashes`() throws {
@@ -144,7 +146,7 @@ import Testing
     }
     // Under either scheme, the hash depends on whether a signature is valid.
     var corrupted = worlds
-    let first = try #require(worlds[0].inFlight.first { $0.message.isOfAuthor }?.id)
+    let first = try #require(worlds[0].inFlight.first { $0.message.isFromClaimedSender }?.id)
     for index in worlds.indices {
       _ = try corrupted[index].perform(.alter(.number(first), .corrupt))
       #expect(corrupted[index].stateHash != worlds[index].stateHash)
@@ -185,7 +187,7 @@ import Testing
   // MARK: Changes that affect the hash
 
   /// Returns a simulation after three seconds of steady load, with messages in flight.
-  private func busy() throws -> World {
+  private func busyWorld() throws -> World {
     var world = World(Configuration(seed: 7, clientCount: 3, scheme: .ideal))
     _ = try world.perform(.load(every: .milliseconds(150)))
     _ = try world.perform(.run(.seconds(3)))
@@ -193,24 +195,24 @@ import Testing
   }
 
   @Test func `different commands lead to different state hashes`() throws {
-    var world = try busy()
+    var world = try busyWorld()
     let copies = world.inFlight
-    let held = try #require(copies.last?.id)
+    let heldID = try #require(copies.last?.id)
     let link = LinkPattern(from: .replica(r1), to: .replica(r2))
     for command: Command in [
-      .hold(.number(held)), .cut(link), .misbehave(r0, FaultSpecification(.byHand)), .crash(r3),
+      .hold(.number(heldID)), .cut(link), .misbehave(r0, FaultSpecification(.byHand)), .crash(r3),
       .misbehave(r0, FaultSpecification(.slow, .time(.milliseconds(40)))),
     ] { _ = try world.perform(command) }
-    let own = try #require(
+    let fromR0 = try #require(
       copies.first { copy in
-        copy.from == .replica(r0) && copy.id != held && copy.message.kind != .reply
+        copy.from == .replica(r0) && copy.id != heldID && copy.message.kind != .reply
       })
-    let number = MessageReference.number(own.id)
+    let message = MessageReference.number(fromR0.id)
     let group: [Principal] = [.replica(r0), .replica(r1)]
     let commands: [Command] = [
-      .step, .run(.milliseconds(1)), .run(.milliseconds(2)), .deliver(number), .drop(number),
-      .duplicate(number), .hold(number), .release(.number(held)), .alter(number, .corrupt),
-      .alter(number, .sender(r1)), .alter(number, .repeated(after: .milliseconds(5))),
+      .step, .run(.milliseconds(1)), .run(.milliseconds(2)), .deliver(message), .drop(message),
+      .duplicate(message), .hold(message), .release(.number(heldID)), .alter(message, .corrupt),
+      .alter(message, .sender(r1)), .alter(message, .repeated(after: .milliseconds(5))),
       .request(alice, .append(key: "x", value: "a")), .request(alice, .get(key: "x")),
       .request(bob, .get(key: "x")), .request(alice, .put(key: "x", value: "a")),
       .load(every: nil), .load(every: .milliseconds(10)), .crash(r1), .crash(r2), .restart(r3),

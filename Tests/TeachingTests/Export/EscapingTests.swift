@@ -29,7 +29,7 @@ import Testing
     let alphabet = Self.printable + Self.controls.keys.sorted()
     for seed in Seeds.part(0, of: 1, outOf: 300) {
       var randomSource = RandomSource(seed)
-      let scalars = (0..<randomSource.below(16)).map { _ in randomSource.one(of: alphabet) }
+      let scalars = (0..<randomSource.below(16)).map { _ in randomSource.element(of: alphabet) }
       let text = scalars.map(String.init).joined()
       if try !property(text, scalars.map { Self.controls[$0] ?? String($0) }.joined()) {
         fail("\(text.debugDescription) does not survive", seed)
@@ -38,12 +38,14 @@ import Testing
   }
 
   /// Removes backslash escapes, or returns nil if a scalar in `special` is unescaped.
-  private func unescaped(_ text: String, special: String, n: Unicode.Scalar = "n") -> [UInt8]? {
+  private func unescaped(_ text: String, special: String, backslashN: Unicode.Scalar = "n")
+    -> [UInt8]?
+  {
     var (rest, result) = (text.unicodeScalars[...], "")
     while let scalar = rest.popFirst() {
       if scalar == "\\" {
         guard let next = rest.popFirst() else { return nil }
-        result.unicodeScalars.append(next == "n" ? n : next)
+        result.unicodeScalars.append(next == "n" ? backslashN : next)
       } else if special.unicodeScalars.contains(scalar) {
         return nil
       } else {
@@ -58,17 +60,19 @@ import Testing
   }
 
   @Test func `escaped text round-trips through XML elements and attributes`() throws {
-    try check { text, spelt in
+    try check { text, withVisibleControls in
       let escaped = "x\(text)\u{ffff}".escapedForXML
       let root = try XMLDocument(data: Data("<a b=\"\(escaped)\">\(escaped)</a>".utf8))
         .rootElement()
       return [root?.stringValue, root?.attribute(forName: "b")?.stringValue].allSatisfy {
-        $0?.utf8.elementsEqual("x\(spelt)\u{fffd}".utf8) == true
+        $0?.utf8.elementsEqual("x\(withVisibleControls)\u{fffd}".utf8) == true
       }
     }
   }
 
-  @Test func `escaped text round-trips through both JSONDecoder and the built-in JSON parser`() throws {
+  @Test func `escaped text round-trips through both JSONDecoder and the built-in JSON parser`()
+    throws
+  {
     try check { text, _ in
       let json = JSON.array([.string(text)]).text
       return try JSONDecoder().decode([String].self, from: Data(json.utf8))[0].utf8
@@ -79,22 +83,23 @@ import Testing
   }
 
   @Test func `text escaped for TAP contains no directive and no line break`() {
-    check { text, spelt in
+    check { text, withVisibleControls in
       unescaped(text.escapedForTAP, special: "#\n")
-        == Array(replace("\n", with: #"\n"#, in: spelt).utf8)
+        == Array(replace("\n", with: #"\n"#, in: withVisibleControls).utf8)
     }
   }
 
   @Test func `text escaped for Moodle's GIFT format contains no unescaped syntax`() {
-    check { text, spelt in
-      unescaped(text.escapedForGIFT, special: "~=#{}:\n", n: "\n") == Array("[plain]\(spelt)".utf8)
+    check { text, withVisibleControls in
+      unescaped(text.escapedForGIFT, special: "~=#{}:\n", backslashN: "\n")
+        == Array("[plain]\(withVisibleControls)".utf8)
     }
   }
 
   @Test func `text escaped for Markdown contains no inline markup`() {
-    check { text, spelt in
+    check { text, withVisibleControls in
       let escaped = replace("<br>", with: "\n", in: "x\(text)".escapedForMarkdown)
-      return unescaped(escaped, special: "`*_[]<>#|&~$") == Array("x\(spelt)".utf8)
+      return unescaped(escaped, special: "`*_[]<>#|&~$") == Array("x\(withVisibleControls)".utf8)
     }
   }
 
@@ -103,7 +108,9 @@ import Testing
     ("12. a", #"12\. a"#), ("1)", #"1\)"#), ("    a", "&#32;   a"), ("\ta", "&#9;a"),
     ("a\n# b", ##"a<br>\# b"##), ("4.2, n - f = 3. Yes", "4.2, n - f = 3. Yes"), ("12", "12"),
   ])
-  func `text escaped for Markdown cannot start a list, heading or code block`(text: String, escaped: String) {
+  func `text escaped for Markdown cannot start a list, heading or code block`(
+    text: String, escaped: String
+  ) {
     #expect(text.escapedForMarkdown == escaped)
   }
 

@@ -16,8 +16,10 @@ import Testing
     ("-1.5", "-15e-1"), ("0.05", "5e-2"), ("1e30", "1000000000000000000000000000000"),
     (#"{"a":2}"#, #"{"a":1,"a":2}"#), ("\"\t\"", #""\t""#),
   ])
-  func `different JSON spellings of the same value compare equal`(one: String, other: String) throws {
-    #expect(try read(one) == read(other))
+  func `different JSON spellings of the same value compare equal`(first: String, second: String)
+    throws
+  {
+    #expect(try read(first) == read(second))
   }
 
   @Test(arguments: [
@@ -26,8 +28,8 @@ import Testing
     (#"{"a":null}"#, "{}"), (#""a b""#, #""ab""#), (#""\u00e9""#, #""e\u0301""#),
     (#"{"\u00e9":1,"e\u0301":1}"#, #"{"e\u0301":1}"#),
   ])
-  func `different JSON values compare unequal`(one: String, other: String) throws {
-    #expect(try read(one) != read(other))
+  func `different JSON values compare unequal`(first: String, second: String) throws {
+    #expect(try read(first) != read(second))
   }
 
   @Test(arguments: [
@@ -80,7 +82,7 @@ import Testing
       for _ in 0...randomSource.below(3) {
         let index = randomSource.below(bytes.count)
         let byte =
-          randomSource.chance(80) ? randomSource.one(of: line) : UInt8(randomSource.below(256))
+          randomSource.chance(80) ? randomSource.element(of: line) : UInt8(randomSource.below(256))
         bytes.replaceSubrange(
           index..<index + randomSource.below(2), with: randomSource.chance(70) ? [byte] : [])
       }
@@ -88,6 +90,6 @@ import Testing
       accepted += 1
       if try read(value.text) != value { fail("\(value.text) changes when it is read", seed) }
     }
-    #expect(Seeds.chosen != nil || (50..<900).contains(accepted))
+    #expect(Seeds.fromEnvironment != nil || (50..<900).contains(accepted))
   }
 }

@@ -26,7 +26,7 @@ extension Exercise {
 }
 
 @Suite struct `Restrictions and goals of an exercise` {
-  private static let start = "request alice append x a\ntask \"t\"\ngoal 2 R1 prepared 1\n"
+  private static let preamble = "request alice append x a\ntask \"t\"\ngoal 2 R1 prepared 1\n"
 
   @Test(
     arguments: [
@@ -44,7 +44,7 @@ extension Exercise {
   func `exercise restrictions apply to a command inside any wrapper or alias`(
     rule: String, line: String, problem: String?
   ) throws {
-    let grade = try Exercise(Self.start + rule).grade(line)
+    let grade = try Exercise(Self.preamble + rule).grade(line)
     #expect(grade.commands == (problem == nil ? 1 : 0))
     #expect(problem.map { grade.problem?.text.contains($0) == true } ?? (grade.problem == nil))
   }
@@ -64,10 +64,12 @@ extension Exercise {
     ("within-watermarks", "forge R0>R1 PRE-PREPARE v0 n250 null", false),
     ("join", "forge R0>R1 PRE-PREPARE v0 n1000000000 null", false),
   ])
-  func `a submission cannot create a sequence-number gap too large to simulate`(rule: String, line: String, isRefused: Bool)
+  func `a submission cannot create a sequence-number gap too large to simulate`(
+    rule: String, line: String, isRefused: Bool
+  )
     throws
   {
-    let grade = try Exercise("world without=\(rule)\n" + Self.start).grade(line)
+    let grade = try Exercise("world without=\(rule)\n" + Self.preamble).grade(line)
     #expect((grade.problem?.text.contains("too high to simulate") == true) == isRefused)
   }
 
@@ -81,7 +83,9 @@ extension Exercise {
     ("delay R0>R3 1s", 4), ("delay R0>R3 1s\nrun 5s", 4),
     ("delay R0>R3 1s\nrun 5s\nrule quorum off", 4), ("delay *>R1 2s\nrun 5s", 3),
   ])
-  func `a "keep" condition needs to hold only until the goals are reached`(lines: String, points: Int) throws {
+  func `a "keep" condition needs to hold only until the goals are reached`(
+    lines: String, points: Int
+  ) throws {
     let exercise = try Exercise(
       """
       request alice "append x a"
@@ -97,7 +101,9 @@ extension Exercise {
     ("goal time 30s\nkeep not violated", [3]), ("goal time 20s and not time 21s", [3]),
     ("goal time 30s\nlimit 10s", []), ("keep not violated", [3]),
   ])
-  func `an exercise lists the goals that are reached by merely waiting`(goals: String, lines: [Int]) throws {
+  func `an exercise lists the goals that are reached by merely waiting`(goals: String, lines: [Int])
+    throws
+  {
     let exercise = try Exercise("request alice append x a\ntask \"t\"\n" + goals)
     #expect(exercise.goalsReachedByWaiting.map(\.line) == lines)
   }
@@ -112,7 +118,9 @@ extension Exercise {
   ]
 
   @Test(arguments: files)
-  func `a submission is read regardless of encoding, line endings or chat markup`(bytes: [UInt8]) throws {
+  func `a submission is read regardless of encoding, line endings or chat markup`(bytes: [UInt8])
+    throws
+  {
     let exercise = try Exercise(Exercise.partition)
     let grade = exercise.grade(Submission("x", bytes: bytes, in: exercise.history.world))
     #expect(grade.points == 5 && grade.problem == nil, "\(grade)")
@@ -136,7 +144,9 @@ extension Exercise {
     ("\t=1", "\"'\t'=1\""), ("a;=1", "\"a;'=1\""), ("=\u{301}1", "'=\u{301}1"),
     ("a\r\n=1", "a\\u{000D}\\n=1"), ("anna-lena", "anna-lena"),
   ])
-  func `a student name cannot become a spreadsheet formula in the CSV report`(name: String, field: String) throws {
+  func `a student name cannot become a spreadsheet formula in the CSV report`(
+    name: String, field: String
+  ) throws {
     let exercise = try Exercise("task \"t\"\ngoal 2 \"=down\" R1 crashed")
     var grade = exercise.grade("crash R1")
     grade.student = name

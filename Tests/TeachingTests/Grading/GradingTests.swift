@@ -4,7 +4,7 @@ import Teaching
 import Testing
 
 @Suite struct `Grading` {
-  private static let page = """
+  private static let scenarioText = """
     title "Save it"
     world n=4 seed=1
     partition R0 R1 | R2 R3 alice
@@ -18,7 +18,9 @@ import Testing
     solution heal
     """
 
-  private static func exercise() throws -> Exercise { try Exercise(Scenario(parsing: page)) }
+  private static func exercise() throws -> Exercise {
+    try Exercise(Scenario(parsing: scenarioText))
+  }
 
   private func grade(_ text: String) throws -> Grade {
     let exercise = try Self.exercise()
@@ -56,11 +58,12 @@ import Testing
     text: String, points: Int, problem: String?
   ) throws {
     let grade = try grade(text)
-    let told = grade.problem.map { "line \($0.line): \($0.text)" }
-    #expect(grade.points == points, "\(text): \(told ?? "no problem")")
+    let reportedProblem = grade.problem.map { "line \($0.line): \($0.text)" }
+    #expect(grade.points == points, "\(text): \(reportedProblem ?? "no problem")")
     #expect(
-      problem.map { told?.contains($0) == true } ?? (told == nil), "\(text): \(told ?? "nil")")
-    #expect(grade.mostPoints == 4)
+      problem.map { reportedProblem?.contains($0) == true } ?? (reportedProblem == nil),
+      "\(text): \(reportedProblem ?? "nil")")
+    #expect(grade.maxPoints == 4)
   }
 
   @Test func `feedback explains a missed goal without revealing the solution`() throws {
@@ -72,8 +75,8 @@ import Testing
   @Test func `concurrent grading gives the same results as sequential grading`() throws {
     let exercise = try Self.exercise()
     let texts = (0..<40).map { $0 % 2 == 0 ? "heal" : "crash R\($0 % 4)\nheal" }
-    @Sendable func grade(_ place: Int) -> Grade {
-      exercise.grade(Submission("\(place)", parsing: texts[place], in: exercise.history.world))
+    @Sendable func grade(_ index: Int) -> Grade {
+      exercise.grade(Submission("\(index)", parsing: texts[index], in: exercise.history.world))
     }
     #expect([Int].concurrently(texts.count) { grade($0) } == texts.indices.map(grade))
   }
@@ -85,7 +88,9 @@ import Testing
       "failed before the task started"
     ),
   ])
-  func `a scenario with no task or a failing setup is rejected as an exercise`(text: String, problem: String) throws {
+  func `a scenario with no task or a failing setup is rejected as an exercise`(
+    text: String, problem: String
+  ) throws {
     #expect { try Exercise(Scenario(parsing: text)) } throws: {
       "\($0)".contains(problem)
     }

@@ -6,10 +6,12 @@ import Testing
 
 @Suite struct `A saved session as a submission` {
   /// The file that `save` writes after these lines have been typed in an exercise.
-  private func session(_ typed: [String], of page: String = Exercise.partition) throws -> String {
-    var history = try Exercise(page).history
+  private func session(_ typedLines: [String], of scenarioText: String = Exercise.partition) throws
+    -> String
+  {
+    var history = try Exercise(scenarioText).history
     let start = ReachedStop(1, history.moment)
-    for line in typed {
+    for line in typedLines {
       switch try Scenario.Statement(parsing: line, in: Vocabulary(history.world.configuration)) {
       case .command(let command): try history.perform(command)
       case .time(let command): try history.perform(command)
@@ -17,7 +19,7 @@ import Testing
       }
     }
     return SessionWriter.file(
-      try Scenario(parsing: page), history, reached: [start], program: "0.1")
+      try Scenario(parsing: scenarioText), history, reached: [start], program: "0.1")
   }
 
   @Test(
@@ -34,10 +36,12 @@ import Testing
       (["in pbft rule quorum off", "run 5s"], 0, "rules cannot be changed here"),
       (["goto 0", "request alice append x a", "run 1s"], 0, "the task has not started"),
     ] as [([String], Int, String?)])
-  func `a saved session is graded on the branch where it was saved`(typed: [String], points: Int, problem: String?)
+  func `a saved session is graded on the branch where it was saved`(
+    typedLines: [String], points: Int, problem: String?
+  )
     throws
   {
-    let grade = try Exercise(Exercise.partition).grade(session(typed))
+    let grade = try Exercise(Exercise.partition).grade(session(typedLines))
     #expect(grade.points == points, "\(grade)")
     #expect(
       problem.map { grade.problem?.text.contains($0) == true } ?? (grade.problem == nil), "\(grade)"
@@ -51,8 +55,10 @@ import Testing
     ("limit 1 command", "limit 2 commands", ["crash R0", "heal", "run 9s"]),
     ("n=4", "n=7", ["crash R6", "heal"]),
   ])
-  func `editing the exercise inside a saved session earns no points`(old: String, new: String, typed: [String]) throws {
-    let text = try session(typed, of: Exercise.partition.replacing(old, with: new))
+  func `editing the exercise inside a saved session earns no points`(
+    old: String, new: String, typedLines: [String]
+  ) throws {
+    let text = try session(typedLines, of: Exercise.partition.replacing(old, with: new))
     #expect(try Exercise(Exercise.partition).grade(text).points == 0)
   }
 
@@ -70,18 +76,21 @@ import Testing
   }
 
   @Test(arguments: 2...5 as ClosedRange<UInt64>)
-  func `message IDs in a session refer to the same messages under another seed`(seed: UInt64) throws {
-    let page = """
+  func `message IDs in a session refer to the same messages under another seed`(seed: UInt64) throws
+  {
+    let scenarioText = """
       request alice append x a
       hold every COMMIT *>*
       run 900ms
       task "t"
       goal R2 executed 1
       """
-    let world = try Exercise(page).history.world
-    let typed = try ["COMMIT R0>R2", "COMMIT R3>R2"].map {
+    let world = try Exercise(scenarioText).history.world
+    let typedLines = try ["COMMIT R0>R2", "COMMIT R3>R2"].map {
       "deliver #\(try world.envelope(MessageReference(parsing: $0, in: Vocabulary())).id)"
     }
-    #expect(try Exercise(page, seed: seed).grade(session(typed, of: page)).points == 1)
+    #expect(
+      try Exercise(scenarioText, seed: seed).grade(session(typedLines, of: scenarioText)).points
+        == 1)
   }
 }

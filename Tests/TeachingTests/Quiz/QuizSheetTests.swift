@@ -22,7 +22,7 @@ import Testing
   }()
 
   private func sheet(hasKey: Bool = true) -> QuizSheet {
-    QuizSheet(title: "A <sheet> & \"more\"", items: Self.items, hasKey: hasKey)
+    QuizSheet(title: "A <sheet> & \"more\"", items: Self.items, hasAnswerKey: hasKey)
   }
 
   @Test func `a GIFT export marks exactly the correct answer of each question`() throws {
@@ -33,15 +33,17 @@ import Testing
     #expect(questions.count == Self.items.count && questions.count > 15)
     for (match, item) in zip(questions, Self.items) {
       let answers = match.output.answers.split(separator: "\n").map { $0.dropFirst(2) }
-      let right = answers.filter { $0.hasPrefix("=") }
-      #expect(right.count == 1 && answers.count == item.question.choices.count)
-      let told = right[0].firstMatch(of: #/^=((?:\\.|[^#\\])*)#/#)?.output.1 ?? ""
-      #expect(told.replacing(#/\\(.)/#) { $0.output.1 } == "[plain]" + item.answer)
+      let correctAnswers = answers.filter { $0.hasPrefix("=") }
+      #expect(correctAnswers.count == 1 && answers.count == item.question.choices.count)
+      let answerText = correctAnswers[0].firstMatch(of: #/^=((?:\\.|[^#\\])*)#/#)?.output.1 ?? ""
+      #expect(answerText.replacing(#/\\(.)/#) { $0.output.1 } == "[plain]" + item.answer)
     }
   }
 
   @Test(arguments: [QuizSheet.Format.moodle, .qti])
-  func `the Moodle and QTI exports are well-formed XML with the correct answers`(format: QuizSheet.Format) throws {
+  func `the Moodle and QTI exports are well-formed XML with the correct answers`(
+    format: QuizSheet.Format
+  ) throws {
     let files = sheet().files(format)
     for file in files {
       let document = try XMLDocument(data: Data(file.text.utf8))
@@ -58,14 +60,15 @@ import Testing
       }
     } else {
       let document = try XMLDocument(data: Data(files[0].text.utf8))
-      let right = try document.nodes(forXPath: "//answer[@fraction='100']/text").map {
+      let correctAnswers = try document.nodes(forXPath: "//answer[@fraction='100']/text").map {
         $0.stringValue ?? ""
       }
-      #expect(right == Self.items.map(\.answer))
+      #expect(correctAnswers == Self.items.map(\.answer))
     }
   }
 
-  @Test func `a QTI export scores the correct choice and gives feedback on each wrong one`() throws {
+  @Test func `a QTI export scores the correct choice and gives feedback on each wrong one`() throws
+  {
     for (file, item) in zip(sheet().files(.qti).dropFirst(2), Self.items) {
       let document = try XMLDocument(data: Data(file.text.utf8))
       func values(_ path: String) throws -> [String] {
@@ -75,7 +78,7 @@ import Testing
       for (index, letter) in zip(item.question.choices.indices, "abcd") {
         let outcome = "//responseIf[./match/baseValue='\(letter)']/setOutcomeValue"
         let score = try values("\(outcome)[@identifier='SCORE']")
-        #expect(score == (index == item.right ? ["1"] : []))
+        #expect(score == (index == item.correctIndex ? ["1"] : []))
         let feedback = try values("\(outcome)[@identifier='FEEDBACK']").flatMap {
           try values("//modalFeedback[@identifier='\($0)']")
         }
@@ -88,18 +91,18 @@ import Testing
   }
 
   @Test func `a GIFT export keeps a multi-line title inside one comment line`() {
-    let text = QuizSheet(title: "a\n\n::b:: c {=d}", items: [], hasKey: false).files(.gift)[0].text
+    let text = QuizSheet(title: "a\n\n::b:: c {=d}", items: [], hasAnswerKey: false).files(.gift)[0]
+      .text
     #expect(text == "// a\\n\\n::b:: c {=d}\n")
   }
 
   @Test(arguments: [QuizSheet.Format.markdown, .html])
-  func `a printable sheet includes the answer key only on request`(format: QuizSheet.Format)
-  {
-    let (with, without) = (
+  func `a printable sheet includes the answer key only on request`(format: QuizSheet.Format) {
+    let (withKey, withoutKey) = (
       sheet().files(format)[0].text, sheet(hasKey: false).files(format)[0].text
     )
-    #expect(with.contains("Key") && !without.contains("Key"))
-    #expect(with.hasPrefix(without.prefix(200)))
-    #expect(!with.contains("<sheet>"))
+    #expect(withKey.contains("Key") && !withoutKey.contains("Key"))
+    #expect(withKey.hasPrefix(withoutKey.prefix(200)))
+    #expect(!withKey.contains("<sheet>"))
   }
 }

@@ -13,7 +13,7 @@ struct ReferenceAnswers {
   private var n: Int { world.members.replicas.count }
   /// The largest f that satisfies n >= 3f + 1.
   private var f: Int { (0...n).last { 3 * $0 + 1 <= n } ?? 0 }
-  private var own: Replica { world.replicas[subject.replica?.index ?? 0] }
+  private var replica: Replica { world.replicas[subject.replica?.index ?? 0] }
 
   func answer(_ kind: QuizKind) -> String? {
     switch kind {
@@ -21,21 +21,21 @@ struct ReferenceAnswers {
     case .overlap: overlap
     case .messages: "\(Self.cost(of: subject.message ?? .commit, n: subject.size ?? 4))"
     case .leader: "R\(leader(of: subject.view))"
-    case .phase: phase(of: subject.sequence ?? .zero, at: own)
-    case .missingPrepares: "\(2 * f - votes(subject.sequence ?? .zero, at: own).prepares)"
-    case .missingCommits: "\(2 * f + 1 - votes(subject.sequence ?? .zero, at: own).commits)"
+    case .phase: phase(of: subject.sequence ?? .zero, at: replica)
+    case .missingPrepares: "\(2 * f - votes(subject.sequence ?? .zero, at: replica).prepares)"
+    case .missingCommits: "\(2 * f + 1 - votes(subject.sequence ?? .zero, at: replica).commits)"
     case .executes: nil
-    case .refusal: refusal
+    case .refusal: rejectingRule
     case .window:
-      "\(own.stable.sequence.number + 1) to \(own.stable.sequence.number + world.settings.logSize)"
-    case .replies: "\(f + 1 - mostEqualReplies)"
+      "\(replica.stable.sequence.number + 1) to \(replica.stable.sequence.number + world.settings.logSize)"
+    case .replies: "\(f + 1 - maxMatchingReplies)"
     case .retry:
       world.clients[subject.client?.index ?? 0].outstanding.map {
         "it sends \(RequestName($0)) again, to all replicas"
       }
     case .checkpoint:
-      "\(2 * f + 1 - own.checkpoints.count { $0.sequence == subject.sequence && $0.digest == ownCheckpoint })"
-    case .prepared: told(proofs(own).map(\.sequence))
+      "\(2 * f + 1 - replica.checkpoints.count { $0.sequence == subject.sequence && $0.digest == ownCheckpoint })"
+    case .prepared: describe(proofs(replica).map(\.sequence))
     case .proposals: proposals
     case .newView: "from R\(leader(of: subject.view)) alone"
     case .joins:
@@ -64,9 +64,9 @@ struct ReferenceAnswers {
   }
 
   private func votes(
-    _ n: SequenceNumber, at own: Replica
+    _ n: SequenceNumber, at replica: Replica
   ) -> (prepares: Int, commits: Int, isProposed: Bool) {
-    guard let slot = own.log[n], let proposal = slot.prePrepare else { return (0, 0, false) }
+    guard let slot = replica.log[n], let proposal = slot.prePrepare else { return (0, 0, false) }
     let prepares = slot.prepares.filter {
       $0.digest == proposal.digest && $0.view == proposal.view && $0.replica != proposal.replica
     }
@@ -74,50 +74,50 @@ struct ReferenceAnswers {
     return (Set(prepares.map(\.replica)).count, Set(commits.map(\.replica)).count, true)
   }
 
-  private func phase(of n: SequenceNumber, at own: Replica) -> String? {
-    let votes = votes(n, at: own)
+  private func phase(of n: SequenceNumber, at replica: Replica) -> String? {
+    let votes = votes(n, at: replica)
     guard votes.isProposed else { return nil }
-    if own.lastExecuted >= n { return "executed" }
+    if replica.lastExecuted >= n { return "executed" }
     if votes.prepares < 2 * f { return "pre-prepared" }
     return votes.commits < 2 * f + 1 ? "prepared" : "committed"
   }
 
   /// Returns whether `rule` would reject the question's message, regardless of the other rules.
-  func refuses(_ rule: String) -> Bool {
+  func isRejected(by rule: String) -> Bool {
     guard let n = subject.sequence, let sender = subject.others.first else { return false }
-    let low = own.stable.sequence
+    let low = replica.stable.sequence
     return switch rule {
     case "within-watermarks": n <= low || n.number > low.number + world.settings.logSize
-    case "from-primary": subject.message == .prePrepare && sender != own.primary
-    case "not-from-primary": subject.message == .prepare && sender == own.primary
-    case "one-pre-prepare": subject.message == .prePrepare && own.log[n]?.prePrepare != nil
+    case "from-primary": subject.message == .prePrepare && sender != replica.primary
+    case "not-from-primary": subject.message == .prepare && sender == replica.primary
+    case "one-pre-prepare": subject.message == .prePrepare && replica.log[n]?.prePrepare != nil
     default: false
     }
   }
 
-  private var refusal: String? {
+  private var rejectingRule: String? {
     guard let n = subject.sequence, let sender = subject.others.first else { return nil }
-    let low = own.stable.sequence
+    let low = replica.stable.sequence
     if n <= low || n.number > low.number + world.settings.logSize { return "within-watermarks" }
     // Use the replica's own primary, because some runs shuffle the order of primaries. The question
     // names the primary.
-    let leads = sender == own.primary
+    let isFromPrimary = sender == replica.primary
     switch subject.message {
-    case .prePrepare: return leads ? "one-pre-prepare" : "from-primary"
-    case .prepare: return leads ? "not-from-primary" : nil
+    case .prePrepare: return isFromPrimary ? "one-pre-prepare" : "from-primary"
+    case .prepare: return isFromPrimary ? "not-from-primary" : nil
     default: return nil
     }
   }
 
-  private var mostEqualReplies: Int {
+  private var maxMatchingReplies: Int {
     let client = world.clients[subject.client?.index ?? 0]
     let results = client.replies.filter { $0.timestamp == client.outstanding?.timestamp }.map(
       \.result)
-    return results.map { one in results.count { $0 == one } }.max() ?? 0
+    return results.map { result in results.count { $0 == result } }.max() ?? 0
   }
 
   private var ownCheckpoint: Digest? {
-    own.ownCheckpoints.first { $0.sequence == subject.sequence }?.digest
+    replica.ownCheckpoints.first { $0.sequence == subject.sequence }?.digest
   }
 
   // MARK: View changes
@@ -130,11 +130,11 @@ struct ReferenceAnswers {
 
   /// Returns the replica's prepared certificates above its stable checkpoint, from its current view
   /// or an earlier one.
-  private func proofs(_ own: Replica) -> [Proof] {
-    own.log.slots.filter { $0.sequence > own.stable.sequence }.compactMap { slot in
+  private func proofs(_ replica: Replica) -> [Proof] {
+    replica.log.slots.filter { $0.sequence > replica.stable.sequence }.compactMap { slot in
       // The prepared predicate requires the requests themselves, not only their digest (§4.2).
       if let proposal = slot.prePrepare, slot.batch != nil,
-        votes(slot.sequence, at: own).prepares >= 2 * f
+        votes(slot.sequence, at: replica).prepares >= 2 * f
       {
         return Proof(sequence: slot.sequence, view: proposal.view, digest: proposal.digest)
       }
@@ -144,8 +144,8 @@ struct ReferenceAnswers {
     }.sorted { $0.sequence < $1.sequence }
   }
 
-  private func told(_ numbers: [SequenceNumber]) -> String {
-    numbers.isEmpty ? "nothing" : numbers.map { "seq \($0.number)" }.joined(separator: ", ")
+  private func describe(_ sequences: [SequenceNumber]) -> String {
+    sequences.isEmpty ? "nothing" : sequences.map { "seq \($0.number)" }.joined(separator: ", ")
   }
 
   /// The set O of a NEW-VIEW.
@@ -155,11 +155,11 @@ struct ReferenceAnswers {
   private var proposals: String {
     let members = subject.others.map { world.replicas[$0.index] }
     let start = members.map(\.stable.sequence.number).max() ?? 0
-    let all = members.flatMap(proofs)
-    let end = all.map(\.sequence.number).max() ?? start
+    let allProofs = members.flatMap(proofs)
+    let end = allProofs.map(\.sequence.number).max() ?? start
     guard end > start else { return "empty" }
     return ((start + 1)...end).map { number in
-      let best = all.filter { $0.sequence.number == number }.max { $0.view < $1.view }
+      let best = allProofs.filter { $0.sequence.number == number }.max { $0.view < $1.view }
       return "\(number):\(best.map { world.formatter.name(of: $0.digest) } ?? "null")"
     }.joined(separator: " ")
   }

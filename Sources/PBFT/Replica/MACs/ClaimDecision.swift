@@ -9,7 +9,7 @@ public struct ClaimDecision: Hashable, Sendable {
     /// The replicas that claim to hold this checkpoint; f + 1 are needed.
     public let holders: [ReplicaID]
     /// The replicas whose stable checkpoint is at or below this checkpoint; a quorum is needed.
-    public let notAhead: [ReplicaID]
+    public let replicasAtOrBelow: [ReplicaID]
   }
 
   /// A batch that some replica claims in *P*.
@@ -18,7 +18,7 @@ public struct ClaimDecision: Hashable, Sendable {
     public let claimants: [ReplicaID]
     /// The replicas that prepared nothing in a later view and no other batch in the same view;
     /// condition A1 needs a quorum.
-    public let unopposed: [ReplicaID]
+    public let nonConflictingReplicas: [ReplicaID]
     /// The replicas that pre-prepared this batch in the claimed view or later; condition A2 needs
     /// f + 1.
     public let vouchers: [ReplicaID]
@@ -48,7 +48,7 @@ public struct ClaimDecision: Hashable, Sendable {
   /// The quorum size, *2f + 1*.
   public let quorum: Int
   /// The fewest replicas that must include a correct replica, *f + 1*.
-  public let weak: Int
+  public let weakQuorum: Int
   /// The claimed checkpoints, highest sequence number first.
   public let checkpoints: [CheckpointCandidate]
   /// The checkpoint that the view starts from; nil if none qualifies yet.
@@ -56,10 +56,10 @@ public struct ClaimDecision: Hashable, Sendable {
   /// A row for each sequence number from the checkpoint to the highest one claimed in *P*.
   public private(set) var rows: [Row] = []
 
-  private let claims: [Claimed]
+  private let claims: [ReplicaClaims]
   private let rulesOff: RuleSet
 
-  private struct Claimed: Hashable, Sendable {
+  private struct ReplicaClaims: Hashable, Sendable {
     let replica: ReplicaID
     let claims: Claims
   }
@@ -67,26 +67,30 @@ public struct ClaimDecision: Hashable, Sendable {
   /// Runs the decision procedure on well-formed VIEW-CHANGEs, one per replica.
   public init(_ viewChanges: [ViewChange], members: Membership, logSize: Int, rulesOff: RuleSet) {
     let needs: Thresholds = Thresholds(members.cluster, without: rulesOff)
-    let all: [Claimed] = viewChanges.sorted { $0.replica < $1.replica }.compactMap { viewChange in
-      viewChange.claims.map { Claimed(replica: viewChange.replica, claims: $0) }
+    let allClaims: [ReplicaClaims] = viewChanges.sorted { $0.replica < $1.replica }.compactMap {
+      viewChange in
+      viewChange.claims.map { ReplicaClaims(replica: viewChange.replica, claims: $0) }
     }
-    (quorum, weak, claims, self.rulesOff) = (needs.newView, needs.weak, all, rulesOff)
-    checkpoints = Set(all.flatMap(\.claims.checkpoints))
+    (quorum, weakQuorum, claims, self.rulesOff) = (
+      needs.newView, needs.weakQuorum, allClaims, rulesOff
+    )
+    checkpoints = Set(allClaims.flatMap(\.claims.checkpoints))
       .sorted { ($1.sequence, $0.digest, $0.view) < ($0.sequence, $1.digest, $1.view) }
       .map { entry in
         CheckpointCandidate(
           entry: entry,
-          holders: all.filter { $0.claims.checkpoints.contains(entry) }.map(\.replica),
-          notAhead: all.filter { $0.claims.low <= entry.sequence }.map(\.replica))
+          holders: allClaims.filter { $0.claims.checkpoints.contains(entry) }.map(\.replica),
+          replicasAtOrBelow: allClaims.filter { $0.claims.low <= entry.sequence }.map(\.replica))
       }
     checkpoint = checkpoints.first(where: qualifies)
     guard let start = checkpoint?.entry.sequence else { return }
     // A quorum has h <= start, so nothing has committed above start + L.
-    let isWindowOpen: Bool =
+    let ignoresHighWatermark: Bool =
       rulesOff.contains(.withinWatermarks) || rulesOff.contains(.garbageCollection)
-    let limit: SequenceNumber = start + (isWindowOpen ? Selection.mostRows : logSize)
+    let limit: SequenceNumber = start + (ignoresHighWatermark ? Selection.maxRows : logSize)
     let last: SequenceNumber =
-      all.flatMap(\.claims.prepared).map(\.sequence).filter { $0 > start && $0 <= limit }.max()
+      allClaims.flatMap(\.claims.prepared).map(\.sequence).filter { $0 > start && $0 <= limit }
+      .max()
       ?? start
     rows = (start.number..<last.number).map { row(at: SequenceNumber($0 + 1)) }
   }
@@ -95,7 +99,7 @@ public struct ClaimDecision: Hashable, Sendable {
   /// sequence numbers above it.
   private func qualifies(_ candidate: CheckpointCandidate) -> Bool {
     rulesOff.contains(.checkpointChoice)
-      || (candidate.holders.count >= weak && candidate.notAhead.count >= quorum)
+      || (candidate.holders.count >= weakQuorum && candidate.replicasAtOrBelow.count >= quorum)
   }
 
   private func replicas(where isTrue: (Claims) -> Bool) -> [ReplicaID] {
@@ -121,7 +125,7 @@ public struct ClaimDecision: Hashable, Sendable {
     let n: SequenceNumber = entry.sequence
     return Candidate(
       entry: entry, claimants: replicas { $0.prepared.contains(entry) },
-      unopposed: replicas { claims in
+      nonConflictingReplicas: replicas { claims in
         claims.low < n
           && claims.prepared.allSatisfy { $0.sequence != n || $0.view < entry.view || $0 == entry }
       },
@@ -134,13 +138,13 @@ public struct ClaimDecision: Hashable, Sendable {
 
   /// Checks condition A1: no other batch can have committed at this sequence number.
   private func isUnopposed(_ candidate: Candidate) -> Bool {
-    candidate.unopposed.count >= quorum || rulesOff.contains(.noConflict)
+    candidate.nonConflictingReplicas.count >= quorum || rulesOff.contains(.noConflict)
   }
 
   /// Checks condition A2: a correct replica has seen the batch proposed, so the claim is not
   /// invented.
   private func isVouchedFor(_ candidate: Candidate) -> Bool {
-    candidate.vouchers.count >= weak || rulesOff.contains(.vouchedPrepared)
+    candidate.vouchers.count >= weakQuorum || rulesOff.contains(.vouchedPrepared)
   }
 
   /// The rows of *O*: nulls at the end are left out, unless they prepared and so may have committed.
@@ -158,9 +162,10 @@ public struct ClaimDecision: Hashable, Sendable {
       return .waits(Selection.Shortage(sequence: nil, have: claims.count, need: quorum))
     }
     guard let start = checkpoint?.entry else { return .waits(checkpointShortage) }
-    if let open = rows.first(where: { $0.outcome == .waits }) {
+    if let undecidedRow = rows.first(where: { $0.outcome == .waits }) {
       return .waits(
-        Selection.Shortage(sequence: open.sequence, have: open.unprepared.count, need: quorum))
+        Selection.Shortage(
+          sequence: undecidedRow.sequence, have: undecidedRow.unprepared.count, need: quorum))
     }
     let proposed: [Selection.Row] = proposedRows.compactMap { row in
       guard let chosen = row.candidates.first(where: { row.outcome == .chosen($0.entry) }) else {
@@ -182,8 +187,10 @@ public struct ClaimDecision: Hashable, Sendable {
 
   /// The shortfall in holders for the best-supported checkpoint that a quorum has not moved beyond.
   private var checkpointShortage: Selection.Shortage {
-    let most: Int? = checkpoints.filter { $0.notAhead.count >= quorum }.map(\.holders.count).max()
-    return Selection.Shortage(sequence: nil, have: most ?? 0, need: weak)
+    let maxHolderCount: Int? = checkpoints.filter { $0.replicasAtOrBelow.count >= quorum }.map(
+      \.holders.count
+    ).max()
+    return Selection.Shortage(sequence: nil, have: maxHolderCount ?? 0, need: weakQuorum)
   }
 
   /// The result of each enabled rule for the candidate checkpoints and batches, up to and including
@@ -191,10 +198,10 @@ public struct ClaimDecision: Hashable, Sendable {
   public var ruleResults: [RuleResult] {
     var results: [RuleResult] = []
     for candidate in checkpoints {
-      let isHeld: Bool = candidate.holders.count >= weak
+      let hasEnoughHolders: Bool = candidate.holders.count >= weakQuorum
       let (have, need): (Int, Int) =
-        isHeld && candidate != checkpoint
-        ? (candidate.notAhead.count, quorum) : (candidate.holders.count, weak)
+        hasEnoughHolders && candidate != checkpoint
+        ? (candidate.replicasAtOrBelow.count, quorum) : (candidate.holders.count, weakQuorum)
       results.append(result(.checkpointChoice, candidate.entry.sequence, have, need))
       if candidate == checkpoint { break }
     }
@@ -207,8 +214,9 @@ public struct ClaimDecision: Hashable, Sendable {
     var results: [RuleResult] = []
     for candidate in row.candidates {
       let view: View = candidate.entry.view
-      results.append(result(.noConflict, n, candidate.unopposed.count, quorum, in: view))
-      results.append(result(.vouchedPrepared, n, candidate.vouchers.count, weak, in: view))
+      results.append(
+        result(.noConflict, n, candidate.nonConflictingReplicas.count, quorum, in: view))
+      results.append(result(.vouchedPrepared, n, candidate.vouchers.count, weakQuorum, in: view))
       guard row.outcome == .chosen(candidate.entry) else { continue }
       if candidate.entry.digest == Batch.null.digest {
         results.append(.accepted(.preparedNullKept, Values(.n, n.number)))

@@ -24,7 +24,7 @@ struct KeyRefreshState: EmptyByDefault {
   var stalledAt: SequenceNumber?
   /// The replicas that get one repeated STATUS if a key change may have invalidated the first
   /// exchange.
-  var asked: ReplicaSet = ReplicaSet()
+  var pendingStatusReceivers: ReplicaSet = ReplicaSet()
 }
 
 /// A PRE-PREPARE with a request whose MAC is invalid at this replica.

@@ -10,7 +10,9 @@ extension Replica {
     let newPrimary: ReplicaID = settings.primary(of: viewChange.view)
     // Acknowledge only a VIEW-CHANGE that will be kept, because other backups may need the
     // acknowledgement repeated.
-    if newPrimary != id, isNear(viewChange.view) || settings.restores(.forgettingAcknowledgements) {
+    if newPrimary != id,
+      isUpcomingView(viewChange.view) || settings.usesLegacy(.forgettingAcknowledgements)
+    {
       acknowledge(viewChange, to: newPrimary, &effects)
     }
   }
@@ -20,26 +22,27 @@ extension Replica {
   ///
   /// Messages for only these two views are protected from replacement by the sender's later
   /// messages, so memory stays bounded.
-  private func isNear(_ other: View) -> Bool {
-    canEnter(other) && other <= view.next && !settings.restores(.forgettingAcknowledgements)
+  private func isUpcomingView(_ other: View) -> Bool {
+    canEnter(other) && other <= view.next && !settings.usesLegacy(.forgettingAcknowledgements)
   }
 
   /// Saves a sender's acknowledged VIEW-CHANGE before a later VIEW-CHANGE replaces it.
   private mutating func keepAcknowledgedViewChange(of sender: ReplicaID) {
-    guard let held = viewChanges.first(where: { $0.replica == sender }), isNear(held.view),
-      !macs.replacedViewChanges.contains(where: { $0.replica == sender && $0.view == held.view })
+    guard let stored = viewChanges.first(where: { $0.replica == sender }),
+      isUpcomingView(stored.view),
+      !macs.replacedViewChanges.contains(where: { $0.replica == sender && $0.view == stored.view })
     else { return }
-    macs.replacedViewChanges.append(held)
+    macs.replacedViewChanges.append(stored)
   }
 
   /// Acknowledges the VIEW-CHANGEs for newly upcoming views and drops obsolete VIEW-CHANGEs, after
   /// the replica's view has changed.
   mutating func updateAcknowledgements(after previous: View, _ effects: inout [Effect]) {
-    macs.replacedViewChanges = macs.replacedViewChanges.filter { isNear($0.view) }
-    for held in viewChanges
-    where held.replica != id && held.view > previous.next && isNear(held.view) {
-      let newPrimary: ReplicaID = settings.primary(of: held.view)
-      if newPrimary != id { acknowledge(held, to: newPrimary, &effects) }
+    macs.replacedViewChanges = macs.replacedViewChanges.filter { isUpcomingView($0.view) }
+    for stored in viewChanges
+    where stored.replica != id && stored.view > previous.next && isUpcomingView(stored.view) {
+      let newPrimary: ReplicaID = settings.primary(of: stored.view)
+      if newPrimary != id { acknowledge(stored, to: newPrimary, &effects) }
     }
   }
 
@@ -64,24 +67,25 @@ extension Replica {
   /// view.
   func resendAcknowledgements(to receiver: ReplicaID, _ effects: inout [Effect]) {
     guard !isPrimary else { return }
-    let held: [ViewChange] =
+    let stored: [ViewChange] =
       isActive
       ? newView?.viewChanges ?? []
       : verifiedViewChanges.filter { $0.view == view && $0.replica != id }
-    for viewChange in held { acknowledge(viewChange, to: receiver, &effects) }
+    for viewChange in stored { acknowledge(viewChange, to: receiver, &effects) }
   }
 
   mutating func receive(_ ack: ViewChangeAck, _ effects: inout [Effect]) -> RuleResult {
-    let subject: Values = Values(.replica, ack.subject.index, .view, ack.view.number)
+    let values: Values = Values(.replica, ack.subject.index, .view, ack.view.number)
     guard ack.view.epoch == view.epoch else {
-      return .otherEpoch(ack.view, own: view)
+      return .otherEpoch(ack.view, ownView: view)
     }
     guard settings.usesMACs, settings.members.contains(ack.subject) else {
-      return .refused(.viewChangeAck, subject)
+      return .refused(.viewChangeAck, values)
     }
-    guard canEnter(ack.view), store(ack) else { return .nothingNew(.viewChangeAck, subject) }
+    guard canEnter(ack.view), store(ack) else { return .nothingNew(.viewChangeAck, values) }
     let have: Int = acknowledgers(of: ack.subject, ack.view, ack.digest).count
-    let need: Int = settings.primary(of: ack.view) == id ? acknowledgementsNeeded : needs.weak - 1
+    let need: Int =
+      settings.primary(of: ack.view) == id ? acknowledgementsNeeded : needs.weakQuorum - 1
     sendNewView(&effects)
     return .accepted(
       .viewChangeAck,
@@ -97,18 +101,20 @@ extension Replica {
     let isSamePair: (ViewChangeAck) -> Bool = {
       $0.replica == ack.replica && $0.subject == ack.subject
     }
-    let held: [ViewChangeAck] = acknowledgements.filter(isSamePair)
-    let latest: View = held.map(\.view).reduce(ack.view, max)
-    let isKept: (ViewChangeAck) -> Bool = { [self] in $0.view == latest || isNeeded($0.view) }
-    guard isKept(ack), !held.contains(where: { $0.view == ack.view }) else { return false }
+    let stored: [ViewChangeAck] = acknowledgements.filter(isSamePair)
+    let latest: View = stored.map(\.view).reduce(ack.view, max)
+    let isKept: (ViewChangeAck) -> Bool = { [self] in
+      $0.view == latest || needsAcknowledgements(for: $0.view)
+    }
+    guard isKept(ack), !stored.contains(where: { $0.view == ack.view }) else { return false }
     macs.acknowledgements = acknowledgements.filter { !isSamePair($0) || isKept($0) } + [ack]
     return true
   }
 
-  private func isNeeded(_ other: View) -> Bool {
-    isNear(other)
+  private func needsAcknowledgements(for other: View) -> Bool {
+    isUpcomingView(other)
       || (unconfirmedNewViews.contains { $0.view == other }
-        && !settings.restores(.forgettingAcknowledgements))
+        && !settings.usesLegacy(.forgettingAcknowledgements))
   }
 
   /// The number of acknowledgements that a VIEW-CHANGE needs: *2f − 1*, which makes a quorum with
@@ -141,22 +147,23 @@ extension Replica {
     isOff(.ownWords) ? [] : newView.viewChanges.filter { !isConfirmed($0, in: newView) }
   }
 
-  private func isConfirmed(_ named: ViewChange, in newView: NewView) -> Bool {
-    if named.replica == newView.replica { return true }
+  private func isConfirmed(_ viewChange: ViewChange, in newView: NewView) -> Bool {
+    if viewChange.replica == newView.replica { return true }
     // A replica can verify its own VIEW-CHANGE, because it holds the keys of all the MACs.
-    if named.replica == id, named.isOfAuthor { return true }
-    if verifiedViewChanges.contains(where: { $0.digest == named.digest }) { return true }
-    if named.isAuthentic(for: id),
-      named.signature.authenticator.keyNumber(for: id).map(isCurrent) ?? true
+    if viewChange.replica == id, viewChange.isFromClaimedSender { return true }
+    if verifiedViewChanges.contains(where: { $0.digest == viewChange.digest }) { return true }
+    if viewChange.isAuthentic(for: id),
+      viewChange.signature.authenticator.keyNumber(for: id).map(isCurrent) ?? true
     {
       return true
     }
     let isConfirmedByAuthor: Bool = acknowledgements.contains {
-      $0.replica == named.replica && $0.subject == named.replica && $0.digest == named.digest
+      $0.replica == viewChange.replica && $0.subject == viewChange.replica
+        && $0.digest == viewChange.digest
     }
     // If the acknowledgers and the new primary total f + 1, a correct replica received the
     // VIEW-CHANGE from its author.
-    return isConfirmedByAuthor || acknowledgers(of: named).count + 1 >= needs.weak
+    return isConfirmedByAuthor || acknowledgers(of: viewChange).count + 1 >= needs.weakQuorum
   }
 
   /// Holds a NEW-VIEW until all its VIEW-CHANGEs are confirmed; returns nil once they are.
@@ -170,8 +177,8 @@ extension Replica {
     }
     // Process the primary's embedded VIEW-CHANGE: the primary will not resend it, and it may be
     // needed to start the timer or join the view change.
-    if let own = newView.viewChanges.first(where: { $0.replica == newView.replica }) {
-      _ = receive(own, &effects)
+    if let primaryViewChange = newView.viewChanges.first(where: { $0.replica == newView.replica }) {
+      _ = receive(primaryViewChange, &effects)
     }
     // The other replicas answer a STATUS with their acknowledgements.
     if !unconfirmedNewViews.contains(where: { $0.view == newView.view }) {
@@ -192,7 +199,7 @@ extension Replica {
     where !canEnter(newView.view) || unconfirmed(in: newView).isEmpty {
       macs.unconfirmedNewViews.removeAll { $0 == newView }
       guard canEnter(newView.view) else { continue }
-      processLater(.newView(newView), &effects) { replica, effects in
+      processDeferred(.newView(newView), &effects) { replica, effects in
         replica.receive(newView, &effects)
       }
     }

@@ -5,7 +5,7 @@ extension Replica {
   public var claims: Claims {
     let h: SequenceNumber = stable.sequence
     let isClaimed: (Claims.Entry) -> Bool = { $0.sequence > h && isInWindow($0.sequence, above: h) }
-    let later: [Claims.Entry] = ownCheckpoints.filter { $0.sequence > h }
+    let laterCheckpoints: [Claims.Entry] = ownCheckpoints.filter { $0.sequence > h }
       .suffix(settings.logSize).map { Claims.Entry($0.sequence, $0.digest) }
     let prepared: [Claims.Entry] = log.slots.compactMap { slot in
       ((isActive ? slot.proof(in: settings) : nil) ?? slot.certificate).map {
@@ -13,7 +13,7 @@ extension Replica {
       }
     }
     return Claims(
-      low: h, checkpoints: [Claims.Entry(h, stable.digest ?? Snapshot().digest)] + later,
+      low: h, checkpoints: [Claims.Entry(h, stable.digest ?? Snapshot().digest)] + laterCheckpoints,
       prepared: isOff(.proofsInViewChange) ? [] : prepared.filter(isClaimed),
       prePrepared: macs.prePrepared.filter(isClaimed)
         .sorted { ($0.sequence, $0.view) < ($1.sequence, $1.view) })
@@ -24,8 +24,10 @@ extension Replica {
   /// Only a stable checkpoint removes entries, so *Q* is unbounded as in TOCS 2002, §4.5.
   mutating func recordPrePrepared(_ entry: Claims.Entry) {
     let n: SequenceNumber = entry.sequence
-    let keepsOthers: Bool = isOn(.prePreparedSet)
-    macs.prePrepared.removeAll { $0.sequence == n && ($0.digest == entry.digest || !keepsOthers) }
+    let keepsOtherDigests: Bool = isOn(.prePreparedSet)
+    macs.prePrepared.removeAll {
+      $0.sequence == n && ($0.digest == entry.digest || !keepsOtherDigests)
+    }
     macs.prePrepared.append(entry)
   }
 
@@ -63,8 +65,8 @@ extension Replica {
       claims.checkpoints.contains(where: { $0.sequence == h }),
       claims.checkpoints.count <= settings.logSize + 1
     else { return refused(h) }
-    if let early = claims.checkpoints.first(where: { $0.sequence < h }) {
-      return refused(early.sequence)
+    if let checkpointBelowLow = claims.checkpoints.first(where: { $0.sequence < h }) {
+      return refused(checkpointBelowLow.sequence)
     }
     for entry in claims.prepared + claims.prePrepared {
       guard entry.sequence > h, isInWindow(entry.sequence, above: h),

@@ -14,9 +14,9 @@ extension Replica {
       return .refused(.ownWords, Values(.replica, forwarder.index))
     }
     guard case .replica(let sender) = message.author,
-      let used = message.authenticator.keyNumber(for: id)
+      let keyNumber = message.authenticator.keyNumber(for: id)
     else { return nil }
-    if isCurrent(key: used) {
+    if isCurrent(key: keyNumber) {
       // A STATUS does not start the timer, or STATUS and NEW-KEY could trigger each other for ever
       // in an idle cluster.
       if message.kind != .status { startKeyTimer(&effects) }
@@ -25,14 +25,14 @@ extension Replica {
     // The sender may have missed the NEW-KEY, and this replica has now missed a message.
     effects.append(.send(newKey, to: .replica(sender)))
     isBehind = true
-    if takeOpenQuestion(to: sender) { resend(.status(status), to: sender, &effects) }
+    if clearPendingStatus(to: sender) { resend(.status(status), to: sender, &effects) }
     // Replicas in different epochs may never exchange another STATUS, so respond despite the stale
     // key. Epoch proofs are signed, so the request for them need not be trusted.
     if case .status(let status) = message, status.view.epoch != view.epoch {
       _ = reconcileEpoch(status.view.epoch, of: message.author, &effects)
     }
     return .refused(
-      .keyCurrent, Values(.replica, sender.index, .have, used, .need, signer.currentKeyNumber))
+      .keyCurrent, Values(.replica, sender.index, .have, keyNumber, .need, signer.currentKeyNumber))
   }
 
   /// A MAC under an old key is rejected, since an attacker may have learnt that key (TOCS 2002, §5.2.2).
@@ -58,20 +58,22 @@ extension Replica {
     else { return effects.report(.staleTimer) }
     refreshKeys(&effects)
     // Repeat the STATUS, because answers to the last one may be in flight under the old keys.
-    if isAsking { effects.append(.broadcast(.status(status))) }
-    if !settings.restores(.recoveringOnlyByTimer) { fetchState(&effects) }
+    if isAwaitingRetransmission { effects.append(.broadcast(.status(status))) }
+    if !settings.usesLegacy(.recoveringOnlyByTimer) { fetchState(&effects) }
   }
 
   /// Whether the replica has sent a STATUS and is still waiting for missing messages.
   ///
   /// Such a replica repeats its STATUS at a key change. Otherwise keys that change in step with the
   /// resend timer could invalidate every attempt.
-  private var isAsking: Bool { isMember && periodsInVain > 0 && isSomethingMissing }
+  private var isAwaitingRetransmission: Bool {
+    isMember && periodsWithoutProgress > 0 && isSomethingMissing
+  }
 
   /// Chooses new MAC keys for incoming messages, and announces them in a signed NEW-KEY.
   mutating func refreshKeys(_ effects: inout [Effect]) {
     keys.value.token = nil
-    if !settings.restores(.refreshingKeysWhileStalled) {
+    if !settings.usesLegacy(.refreshingKeysWhileStalled) {
       keys.value.stalledAt = isSomethingMissing ? lastExecuted : nil
     }
     signer.keyCounter += 1
@@ -93,30 +95,33 @@ extension Replica {
     signer.useKey(newKey.counter, for: sender)
     // The sender rejects whatever is still in flight under its old key.
     if isMember, settings.members.contains(sender) { resendUndecided(to: sender, &effects) }
-    if takeOpenQuestion(to: sender) || isAsking { resend(.status(status), to: sender, &effects) }
-    if !settings.restores(.recoveringOnlyByTimer) { fetchState(onlyFrom: sender, &effects) }
+    if clearPendingStatus(to: sender) || isAwaitingRetransmission {
+      resend(.status(status), to: sender, &effects)
+    }
+    if !settings.usesLegacy(.recoveringOnlyByTimer) { fetchState(onlyFrom: sender, &effects) }
     return .accepted(.keyCurrent, values)
   }
 
   /// Records the receivers of a STATUS sent outside the resend timer, so that it can be repeated if
   /// its MAC key was stale.
-  mutating func noteOpenQuestion(to receivers: [ReplicaID]) {
-    guard settings.usesMACs, !settings.restores(.recoveringOnlyByTimer) else { return }
-    for receiver in receivers { keys.value.asked.insert(receiver) }
+  mutating func recordPendingStatus(to receivers: [ReplicaID]) {
+    guard settings.usesMACs, !settings.usesLegacy(.recoveringOnlyByTimer) else { return }
+    for receiver in receivers { keys.value.pendingStatusReceivers.insert(receiver) }
   }
 
   /// Clears the record of a STATUS sent to `receiver`, and returns whether the caller should repeat
   /// that STATUS.
-  private mutating func takeOpenQuestion(to receiver: ReplicaID) -> Bool {
-    guard keys.value.asked.contains(receiver) else { return false }
-    keys.value.asked = ReplicaSet(keys.value.asked.replicas.filter { $0 != receiver })
+  private mutating func clearPendingStatus(to receiver: ReplicaID) -> Bool {
+    guard keys.value.pendingStatusReceivers.contains(receiver) else { return false }
+    keys.value.pendingStatusReceivers = ReplicaSet(
+      keys.value.pendingStatusReceivers.replicas.filter { $0 != receiver })
     return true
   }
 
   /// Returns one of this replica's own messages, ready to be resent to `receiver`.
   ///
   /// With MACs, the message gets a MAC under the receiver's current key.
-  func renewed(_ message: Message, for receiver: ReplicaID) -> Message {
+  func reauthenticated(_ message: Message, for receiver: ReplicaID) -> Message {
     guard settings.usesMACs else { return message }
     switch message {
     case .checkpoint(let checkpoint) where checkpoint.isSigned: return message
@@ -128,7 +133,7 @@ extension Replica {
   ///
   /// The message keeps a MAC for every replica, because the new primary may include it in the
   /// NEW-VIEW.
-  var renewedViewChange: Message? {
+  var viewChangeToResend: Message? {
     viewChanges.first { $0.replica == id }.map {
       .viewChange(settings.usesMACs ? $0.altered(nil, by: signer) : $0)
     }

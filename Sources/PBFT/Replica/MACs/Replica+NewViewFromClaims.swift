@@ -26,14 +26,14 @@ extension Replica {
     // The primary re-proposes only batches that it holds (not in the paper). It waits for a missing
     // batch instead of choosing another, because the backups repeat the choice without this
     // condition.
-    let missing: [Selection.Row] = missingBodies(of: selection)
+    let missing: [Selection.Row] = missingBatches(of: selection)
     for row in missing {
       reportDetail(.notYet(.bodyHeld, Values(.n, row.sequence.number)), &effects)
       let fetch: Fetch = Fetch(.batch(row.sequence, row.digest), replica: id, by: signer)
       effects.append(.broadcast(.fetch(fetch)))
     }
     guard missing.isEmpty else { return }
-    for row in selection.rows where needsBody(row) {
+    for row in selection.rows where needsBatch(row) {
       reportDetail(.accepted(.bodyHeld, Values(.n, row.sequence.number)), &effects)
     }
     multicastNewView(acknowledged, selection, &effects)
@@ -46,9 +46,10 @@ extension Replica {
       from: newView.viewChanges, by: settings.members, logSize: settings.logSize,
       rulesOff: settings.rulesOff)
     {
-    case .waits(let lack):
+    case .waits(let shortage):
       return reject(
-        newView, with: .invalidViewChanges(for: newView.view, have: lack.have, need: lack.need),
+        newView,
+        with: .invalidViewChanges(for: newView.view, have: shortage.have, need: shortage.need),
         &effects)
     case .decided(let selection):
       if let result = checkPrePrepares(in: newView, against: selection) {
@@ -68,11 +69,13 @@ extension Replica {
   ///
   /// Only a NEW-VIEW for the awaited view has that effect. Otherwise the primary of a later view
   /// could make the replica skip views.
-  private mutating func reject(_ wrong: NewView, with result: RuleResult, _ effects: inout [Effect])
+  private mutating func reject(
+    _ invalidNewView: NewView, with result: RuleResult, _ effects: inout [Effect]
+  )
     -> RuleResult
   {
-    if !isActive, wrong.view == view, wrong.replica == primary,
-      !settings.restores(.waitingAfterWrongNewView)
+    if !isActive, invalidNewView.view == view, invalidNewView.replica == primary,
+      !settings.usesLegacy(.waitingAfterWrongNewView)
     {
       startViewChange(to: view.next, &effects)
     }
@@ -83,15 +86,15 @@ extension Replica {
     of selection: Selection, after previous: View, _ effects: inout [Effect]
   ) {
     updateAcknowledgements(after: previous, &effects)
-    noteStartingCheckpoint(of: selection)
+    recordStartingCheckpoint(of: selection)
     fetchStartingCheckpoint(&effects)
   }
 
   /// The re-proposed batches that a new primary must fetch before it sends its NEW-VIEW.
-  public func missingBodies(of selection: Selection) -> [Selection.Row] {
+  public func missingBatches(of selection: Selection) -> [Selection.Row] {
     selection.rows.filter { row in
-      needsBody(row) && log[row.sequence]?.batches.contains { $0.digest == row.digest } != true
-        && heldBatch(with: row.digest) == nil
+      needsBatch(row) && log[row.sequence]?.batches.contains { $0.digest == row.digest } != true
+        && localBatch(with: row.digest) == nil
     }
   }
 
@@ -100,24 +103,26 @@ extension Replica {
     guard isPrimary, case .decided(let selection) = decision(on: acknowledgedViewChanges).choice
     else { return false }
     return selection.rows.contains {
-      heldBatch(with: $0.digest)?.requests.contains(request) == true
+      localBatch(with: $0.digest)?.requests.contains(request) == true
     }
   }
 
   /// Returns whether the new primary must hold a row's batch, which excludes null requests and rows
   /// outside the watermarks.
-  private func needsBody(_ row: Selection.Row) -> Bool {
-    isOn(.bodyHeld) && row.digest != Batch.null.digest && admits(row.sequence)
+  private func needsBatch(_ row: Selection.Row) -> Bool {
+    isOn(.bodyHeld) && row.digest != Batch.null.digest && isWithinWatermarks(row.sequence)
   }
 
   /// Stores a fetched batch that the new primary needs for its NEW-VIEW; returns false if the batch
   /// is not needed.
-  mutating func storeAwaitedBody(
+  mutating func storeAwaitedBatch(
     _ batch: Batch, at n: SequenceNumber, _ effects: inout [Effect]
   ) -> Bool {
     guard !isActive, isPrimary,
       case .decided(let selection) = decision(on: acknowledgedViewChanges).choice,
-      missingBodies(of: selection).contains(where: { $0.sequence == n && $0.digest == batch.digest }
+      missingBatches(of: selection).contains(where: {
+        $0.sequence == n && $0.digest == batch.digest
+      }
       ),
       settings.requestsUseMACs || batch.requests.allSatisfy({ $0.isAuthentic(for: id) })
     else { return false }
@@ -132,7 +137,7 @@ extension Replica {
   /// The checkpoint is not stable yet: f + 1 claims show only that one correct replica holds it. If
   /// that replica discarded its log, the others might never gather enough claims or CHECKPOINTs to
   /// catch up.
-  private mutating func noteStartingCheckpoint(of selection: Selection) {
+  private mutating func recordStartingCheckpoint(of selection: Selection) {
     macs.startingCheckpoint = selection.stable.digest.map { Claims.Entry(selection.minS, $0) }
     macs.acknowledgements.removeAll { [view] in $0.view <= view }
   }
@@ -154,23 +159,24 @@ extension Replica {
 
   /// Trims the pre-prepared set *Q* after the watermarks move, and accepts the NEW-VIEW's
   /// PRE-PREPAREs that have entered the window.
-  mutating func followWatermarksWithClaims(_ effects: inout [Effect]) {
+  mutating func updateClaimsForNewWatermarks(_ effects: inout [Effect]) {
     macs.prePrepared.removeAll { [low] in $0.sequence <= low }
     guard isActive, let newView, newView.view == view else { return }
-    let rows: [PrePrepare] = newView.prePrepares.filter {
-      admits($0.sequence) && $0.sequence <= epochEnd && log[$0.sequence]?.prePrepare == nil
+    let reproposals: [PrePrepare] = newView.prePrepares.filter {
+      isWithinWatermarks($0.sequence) && $0.sequence <= epochEnd
+        && log[$0.sequence]?.prePrepare == nil
     }
-    for row in rows {
-      acceptReproposal(row, &effects)
-      advancePhase(of: row.sequence, &effects)
+    for reproposal in reproposals {
+      acceptReproposal(reproposal, &effects)
+      advancePhase(of: reproposal.sequence, &effects)
     }
-    if !rows.isEmpty { fetchMissingBatches(&effects) }
+    if !reproposals.isEmpty { fetchMissingBatches(&effects) }
   }
 
   /// Restores the pre-prepared set *Q* and the view's starting checkpoint after a crash.
   mutating func restoreClaims(from disk: StableStorage) {
     for entry in disk.entries where entry.sequence > low {
-      for replaced in entry.replaced where replaced.view.epoch == view.epoch {
+      for replaced in entry.replacedDigests where replaced.view.epoch == view.epoch {
         recordPrePrepared(replaced)
       }
       if let accepted = entry.accepted, accepted.view.epoch == view.epoch {
@@ -178,7 +184,7 @@ extension Replica {
       }
     }
     if let newView, case .decided(let selection) = decision(on: newView.viewChanges).choice {
-      noteStartingCheckpoint(of: selection)
+      recordStartingCheckpoint(of: selection)
     }
   }
 }

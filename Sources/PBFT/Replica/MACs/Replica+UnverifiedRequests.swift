@@ -6,7 +6,7 @@ extension Replica {
     _ request: Request, in batch: Batch, of prePrepare: PrePrepare, _ effects: inout [Effect]
   ) -> RuleResult? {
     let n: SequenceNumber = prePrepare.sequence
-    if isBelieved(request, in: batch, at: n, &effects) { return nil }
+    if isVouchedFor(request, in: batch, at: n, &effects) { return nil }
     guard isOn(.requestVouched), log[n]?.prePrepare == nil else {
       return .forgedRequest(request)
     }
@@ -15,32 +15,39 @@ extension Replica {
     }
     // The empty slot makes the replica ask for the missing messages in its STATUS.
     log.addSlotIfMissing(n)
-    return .kept(.requestVouched, vouching(for: request, in: batch, at: n))
+    return .kept(.requestVouched, voucherValues(for: request, in: batch, at: n))
   }
 
   /// Whether a correct replica has verified a request whose MAC is invalid here.
-  func isBelieved(
+  func isVouchedFor(
     _ request: Request, in batch: Batch, at n: SequenceNumber, _ effects: inout [Effect]
   ) -> Bool {
     guard settings.requestsUseMACs else { return false }
     if waiting.contains(where: { $0.request.digest == request.digest }) { return true }
     // A new view re-proposes only what f + 1 replicas have pre-prepared.
-    if let slot = log[n], slot.prePrepare?.digest == batch.digest, isTakenOver(slot) { return true }
-    guard isOn(.requestVouched), vouchers(for: batch, at: n) >= needs.weak else { return false }
-    reportDetail(.accepted(.requestVouched, vouching(for: request, in: batch, at: n)), &effects)
+    if let slot = log[n], slot.prePrepare?.digest == batch.digest, isReproposed(slot) {
+      return true
+    }
+    guard isOn(.requestVouched), voucherCount(for: batch, at: n) >= needs.weakQuorum else {
+      return false
+    }
+    reportDetail(
+      .accepted(.requestVouched, voucherValues(for: request, in: batch, at: n)), &effects)
     return true
   }
 
   /// Counts the primary and the backups that have sent a PREPARE for this batch; f + 1 of them
   /// include a correct replica.
-  package func vouchers(for batch: Batch, at n: SequenceNumber) -> Int {
+  package func voucherCount(for batch: Batch, at n: SequenceNumber) -> Int {
     1 + (log[n]?.prepareVotes.count { $0.digest == batch.digest && $0.replica != primary } ?? 0)
   }
 
-  private func vouching(for request: Request, in batch: Batch, at n: SequenceNumber) -> Values {
+  private func voucherValues(for request: Request, in batch: Batch, at n: SequenceNumber) -> Values
+  {
     Values(
-      .client, Int(request.client.number), .n, n.number, .have, vouchers(for: batch, at: n), .need,
-      needs.weak)
+      .client, Int(request.client.number), .n, n.number, .have, voucherCount(for: batch, at: n),
+      .need,
+      needs.weakQuorum)
   }
 
   /// Processes the held PRE-PREPAREs for which enough replicas now vouch.
@@ -48,10 +55,13 @@ extension Replica {
     for proposal in unverifiedProposals {
       let n: SequenceNumber = proposal.prePrepare.sequence
       let isObsolete: Bool = n <= low || log[n]?.prePrepare != nil
-      guard isObsolete || vouchers(for: proposal.batch, at: n) >= needs.weak else { continue }
+      guard isObsolete || voucherCount(for: proposal.batch, at: n) >= needs.weakQuorum else {
+        continue
+      }
       macs.unverifiedProposals.removeAll { $0 == proposal }
       guard !isObsolete else { continue }
-      processLater(.prePrepare(proposal.prePrepare, proposal.batch), &effects) { replica, effects in
+      processDeferred(.prePrepare(proposal.prePrepare, proposal.batch), &effects) {
+        replica, effects in
         replica.receive(proposal.prePrepare, proposal.batch, &effects)
       }
     }

@@ -5,11 +5,13 @@ extension Replica {
     let checkpoint = Checkpoint(
       sequence: lastExecuted, digest: state.digest, replica: id, in: view.epoch,
       by: checkpointSigner)
-    record(checkpoint, state, &effects)
+    publishCheckpoint(checkpoint, state, &effects)
   }
 
   /// Multicasts this replica's CHECKPOINT and stores the corresponding snapshot.
-  mutating func record(_ checkpoint: Checkpoint, _ snapshot: Snapshot, _ effects: inout [Effect]) {
+  mutating func publishCheckpoint(
+    _ checkpoint: Checkpoint, _ snapshot: Snapshot, _ effects: inout [Effect]
+  ) {
     ownCheckpoints.removeAll { $0.sequence >= checkpoint.sequence }
     ownCheckpoints.append(OwnCheckpoint(message: checkpoint, snapshot: snapshot))
     if checkpoint.sequence > low {
@@ -33,16 +35,16 @@ extension Replica {
     if let result = checkEpoch(of: checkpoint) { return result }
     // The CHECKPOINTs must come from different replicas.
     if isOn(.oneVote), isOn(.checkpointCounts),
-      let held = checkpoints.first(where: { $0.replica == i && $0.sequence == n })
+      let earlierVote = checkpoints.first(where: { $0.replica == i && $0.sequence == n })
     {
-      return .secondVote(from: i, n, held: held.digest, offered: d)
+      return .secondVote(from: i, n, logged: earlierVote.digest, received: d)
     }
     makeRoomForCheckpoint(from: i)
     checkpoints.append(checkpoint)
     let have: Int = votes(for: n, d)
     stabilise(n, &effects)
     fetchStateIfBehind(checkpoint, votes: have, &effects)
-    return .checkpointCounted(n, have: have, need: needs(at: n).stable)
+    return .checkpointCounted(n, have: have, need: thresholds(at: n).stable)
   }
 
   /// Whether a checkpoint is taken after n: when it is divisible by K (§4.3).
@@ -56,12 +58,14 @@ extension Replica {
   /// Limits the CHECKPOINTs kept per sender to as many as fit between the watermarks, plus two (not
   /// in the paper).
   private mutating func makeRoomForCheckpoint(from sender: ReplicaID) {
-    let most: Int = settings.logSize / settings.checkpointInterval + 2
-    while checkpoints.count(where: { $0.replica == sender }) >= most {
-      let held = checkpoints.enumerated().filter { $0.element.replica == sender }
-      let above = held.filter { $0.element.sequence > high && $0.element.sequence.number < .max }
+    let limit: Int = settings.logSize / settings.checkpointInterval + 2
+    while checkpoints.count(where: { $0.replica == sender }) >= limit {
+      let fromSender = checkpoints.enumerated().filter { $0.element.replica == sender }
+      let aboveWindow = fromSender.filter {
+        $0.element.sequence > high && $0.element.sequence.number < .max
+      }
       checkpoints.remove(
-        at: (above.min { $0.element.sequence < $1.element.sequence } ?? held[0]).offset)
+        at: (aboveWindow.min { $0.element.sequence < $1.element.sequence } ?? fromSender[0]).offset)
     }
   }
 
@@ -73,37 +77,40 @@ extension Replica {
 
   /// A checkpoint is stable once the replica has 2f + 1 CHECKPOINTs for n with the same digest (§4.3).
   mutating func stabilise(_ n: SequenceNumber, _ effects: inout [Effect]) {
-    guard n > low, n > undiscarded?.sequence ?? .zero else { return }
+    guard n > low, n > deferredStableProof?.sequence ?? .zero else { return }
     // The replica's own CHECKPOINT must be in the quorum (TOCS 2002, §4.4; the 1999 paper does not
     // require that).
-    guard let own = ownCheckpoints.first(where: { $0.sequence == n })?.message else {
+    guard let ownCheckpoint = ownCheckpoints.first(where: { $0.sequence == n })?.message else {
       guard let digest = quorumDigest(at: n) else { return }
       if isOff(.ownCheckpoint) { return stabilise(unreached: n, digest, &effects) }
       return reportDetail(.checkpointNotReached(n, executed: lastExecuted, high: high), &effects)
     }
     let matching: [Checkpoint] = checkpoints.filter {
-      $0.sequence == n && $0.digest == own.digest && ($0.isSigned || !own.isSigned)
+      $0.sequence == n && $0.digest == ownCheckpoint.digest
+        && ($0.isSigned || !ownCheckpoint.isSigned)
     }
-    let need: Int = needs(at: n).stable
+    let need: Int = thresholds(at: n).stable
     guard matching.count >= need else {
       reportDetail(.stability(of: n, have: matching.count, need: need), &effects)
       // If a quorum agrees on another digest, this replica's state is corrupt and must be fetched
       // (not in the paper).
-      if let other = quorumDigest(at: n), other != own.digest {
-        repairState(at: n, other, from: nil, &effects)
+      if let agreedDigest = quorumDigest(at: n), agreedDigest != ownCheckpoint.digest {
+        repairState(at: n, agreedDigest, from: nil, &effects)
       }
       return
     }
     effects.report(.stability(of: n, have: matching.count, need: need))
     // These 2f + 1 messages are the proof of the checkpoint.
-    let proof: [Checkpoint] = [own] + matching.filter { $0.replica != id }.prefix(need - 1)
-    moveWatermarks(StableProof(sequence: n, digest: own.digest, checkpoints: proof), &effects)
+    let proof: [Checkpoint] =
+      [ownCheckpoint] + matching.filter { $0.replica != id }.prefix(need - 1)
+    moveWatermarks(
+      StableProof(sequence: n, digest: ownCheckpoint.digest, checkpoints: proof), &effects)
     propose(&effects)
   }
 
   /// The digest that 2f + 1 replicas give for the checkpoint at n, if any.
   func quorumDigest(at n: SequenceNumber) -> Digest? {
-    checkpoints.first { $0.sequence == n && votes(for: n, $0.digest) >= needs(at: n).stable }?
+    checkpoints.first { $0.sequence == n && votes(for: n, $0.digest) >= thresholds(at: n).stable }?
       .digest
   }
 
@@ -111,18 +118,18 @@ extension Replica {
   mutating func moveWatermarks(_ proof: StableProof, _ effects: inout [Effect]) {
     guard proof.sequence > low, proof.digest != nil else { return }
     guard isOn(.garbageCollection) else { return keepLog(despite: proof, &effects) }
-    undiscarded = nil
+    deferredStableProof = nil
     stable = proof
     // h becomes n, and H = h + L. All messages up to n and all earlier checkpoints are discarded.
     log.advance(to: proof.sequence)
-    epochState.aheadOfWindow = 0
+    epochState.sendersAboveWindow = 0
     checkpoints.removeAll { $0.sequence <= proof.sequence }
     ownCheckpoints.removeAll { $0.sequence < proof.sequence }
     if lastAssigned < proof.sequence { lastAssigned = proof.sequence }
-    if tells.contains(.writes) { effects.append(.write(.stable(proof))) }
+    if reporting.contains(.writes) { effects.append(.write(.stable(proof))) }
     effects.observe(.stable(proof, low: low, high: high))
     if settings.hasOptimisations { trimOptimisations() }
     if !state.epochs.isEmpty { handOver(&effects) }
-    if settings.usesMACs { followWatermarksWithClaims(&effects) }
+    if settings.usesMACs { updateClaimsForNewWatermarks(&effects) }
   }
 }

@@ -11,7 +11,7 @@ extension Replica {
     guard isOn(.clockNear), !isClockSettled(of: batch, at: n), let proposed = batch.clock else {
       return nil
     }
-    if let finding = rejectionOfClock(in: batch) { return finding }
+    if let result = rejectionOfClock(in: batch) { return result }
     reportDetail(.accepted(.clockNear, Values(.clock, proposed, .ownClock, clock)), &effects)
     return nil
   }
@@ -19,8 +19,8 @@ extension Replica {
   /// Returns the reason why the clock value in a proposal is rejected, or nil.
   func rejectionOfClock(in batch: Batch) -> RuleResult? {
     guard let bound = settings.clockBound, let proposed = batch.clock else { return nil }
-    let (distance, isFar) = proposed.subtractingReportingOverflow(clock)
-    guard isFar || distance.magnitude > bound.microseconds / 1_000 else { return nil }
+    let (distance, didOverflow) = proposed.subtractingReportingOverflow(clock)
+    guard didOverflow || distance.magnitude > bound.microseconds / 1_000 else { return nil }
     return .refused(.clockNear, Values(.clock, proposed, .ownClock, clock))
   }
 
@@ -36,17 +36,17 @@ extension Replica {
   ///
   /// That is so if it has 2f + 1 COMMITs, or if the NEW-VIEW carried it over.
   func isClockSettled(of batch: Batch, at n: SequenceNumber) -> Bool {
-    guard !settings.restores(.recheckingCommittedClocks), isOn(.clockOnce), let slot = log[n]
+    guard !settings.usesLegacy(.recheckingCommittedClocks), isOn(.clockOnce), let slot = log[n]
     else {
       return false
     }
-    if slot.prePrepare?.digest == batch.digest, isTakenOver(slot) { return true }
+    if slot.prePrepare?.digest == batch.digest, isReproposed(slot) { return true }
     return slot.commitVotes.count { $0.digest == batch.digest } >= needs.quorum
   }
 
   /// Returns whether the NEW-VIEW re-proposed the slot's batch, whose clock was then already
   /// checked and which may have committed.
-  func isTakenOver(_ slot: Slot) -> Bool {
+  func isReproposed(_ slot: Slot) -> Bool {
     newView?.prePrepares.contains {
       $0.sequence == slot.sequence && $0.digest == slot.prePrepare?.digest
     } ?? false

@@ -30,7 +30,7 @@ extension Replica {
     } else if !log[at: n].isExecutedEarly {
       execute(batch, at: n, &effects)
     }
-    followExecution(of: n, &effects)
+    didExecute(n, &effects)
     return true
   }
 
@@ -43,7 +43,7 @@ extension Replica {
 
   /// Takes a checkpoint or ends the epoch, if either is due after n.
   @inline(__always)
-  mutating func followExecution(of n: SequenceNumber, _ effects: inout [Effect]) {
+  mutating func didExecute(_ n: SequenceNumber, _ effects: inout [Effect]) {
     // A checkpoint is produced when n is divisible by K (§4.3).
     if isCheckpoint(n) { takeCheckpoint(&effects) }
     if !pendingMembers.isNil { handOver(&effects) }
@@ -73,10 +73,10 @@ extension Replica {
     if isOn(.exactlyOnce), state.replies.hasExecuted(request), let last = state.replies[c] {
       return (last.result(of: t) ?? last.result, isSkipped: true)
     }
-    if settings.outstanding > 1, !isTurn(of: request, &effects) { return nil }
+    if settings.outstanding > 1, !mayExecute(request, &effects) { return nil }
     let result: String =
       switch o {
-      case .members(let members): change(members, by: c, at: n, &effects)
+      case .members(let members): executeReconfiguration(members, by: c, at: n, &effects)
       default: state.store.execute(o)
       }
     if settings.outstanding > 1 {
@@ -98,7 +98,7 @@ extension Replica {
       isSkipped ? .details : .executions,
       .executed(n, index: index, request, result: result, skipped: isSkipped), &effects)
     // Progress ends the back-off (§4.5.2).
-    if !isSkipped { (timeoutsInVain, lastExecutionView) = (0, view) }
+    if !isSkipped { (consecutiveTimeouts, lastExecutionView) = (0, view) }
     dropAnswered(request.client)
   }
 

@@ -22,7 +22,7 @@ extension Replica {
     guard isCurrentTimer(token, running: idleToken) else { return effects.report(.staleTimer) }
     idleToken = nil
     guard isActive, isPrimary, transfer == nil, isOn(.idleNull) else { return }
-    let n = nextNumber
+    let n = nextSequence
     let values = Values(.n, n.number, .executed, lastExecuted.number, .high, high.number)
     // Flow control applies to the null request as to any other batch (§4.2).
     guard mayAssign(n), !isBatchMissing else { return effects.report(.notYet(.idleNull, values)) }

@@ -6,9 +6,9 @@ extension Replica {
   /// The queue has one entry per client, or one per timestamp if a client may have several requests
   /// outstanding.
   @inline(__always)
-  func compete(_ one: Request, _ other: Request) -> Bool {
-    one.client == other.client
-      && (settings.outstanding == 1 || one.timestamp == other.timestamp)
+  func shareQueueEntry(_ first: Request, _ second: Request) -> Bool {
+    first.client == second.client
+      && (settings.outstanding == 1 || first.timestamp == second.timestamp)
   }
 
   /// Returns a rejection if a request's timestamp is outside its client's window, otherwise nil.
@@ -21,8 +21,8 @@ extension Replica {
     let values = Values(
       .timestamp, request.timestamp.number, .lastTimestamp, last.number, .need,
       settings.outstanding)
-    if isBeforeFirst(request) { return .oldRequest(request.timestamp, last: last) }
-    guard settings.isWithinReach(request.timestamp, of: last) else {
+    if hasTimestampBelowOne(request) { return .oldRequest(request.timestamp, last: last) }
+    guard settings.isWithinClientWindow(request.timestamp, of: last) else {
       return .refused(.clientWindow, values)
     }
     reportDetail(.accepted(.clientWindow, values), &effects)
@@ -32,17 +32,19 @@ extension Replica {
   /// Returns whether a request's timestamp is below 1, so that execution in timestamp order would
   /// never reach it.
   @inline(__always)
-  func isBeforeFirst(_ request: Request) -> Bool {
+  func hasTimestampBelowOne(_ request: Request) -> Bool {
     settings.outstanding > 1 && settings.keepsOrder && request.timestamp.number < 1
-      && !settings.restores(.waitingOnUnexecutableRequests)
+      && !settings.usesLegacy(.waitingOnUnexecutableRequests)
   }
 
   /// Returns whether a pipelined request may execute, given the last executed timestamp of its
   /// client.
-  func isTurn(of request: Request, _ effects: inout [Effect]) -> Bool {
+  func mayExecute(_ request: Request, _ effects: inout [Effect]) -> Bool {
     let last: Timestamp = state.replies.lastTimestamp(of: request.client) ?? Timestamp(0)
     assert(settings.outstanding > 1)
-    guard settings.keepsOrder else { return settings.isWithinReach(request.timestamp, of: last) }
+    guard settings.keepsOrder else {
+      return settings.isWithinClientWindow(request.timestamp, of: last)
+    }
     if isOff(.clientOrder) { return true }
     let values = Values(
       .client, Int(request.client.number), .timestamp, request.timestamp.number,
@@ -67,7 +69,9 @@ extension Replica {
   /// A request whose predecessor is missing counts for three resend periods, because other replicas
   /// may have executed the predecessor.
   @inline(__always)
-  var waitsForRequests: Bool { !waiting.isEmpty && (periodsInVain < 3 || !oldestExecutable.isNil) }
+  var waitsForRequests: Bool {
+    !waiting.isEmpty && (periodsWithoutProgress < 3 || !oldestExecutable.isNil)
+  }
 
   /// Returns whether the primary may assign a sequence number to a pipelined request.
   ///
@@ -87,9 +91,9 @@ extension Replica {
 
   /// Returns whether n has been executed, so that a request postponed at n needs a new sequence
   /// number.
-  func isUsedUp(_ n: SequenceNumber) -> Bool {
+  func isSequenceConsumed(_ n: SequenceNumber) -> Bool {
     settings.outstanding > 1 && n <= lastExecuted
-      && !settings.restores(.waitingOnUnexecutableRequests)
+      && !settings.usesLegacy(.waitingOnUnexecutableRequests)
   }
 
   /// Requeues a request that was ordered ahead of its client's earlier requests, so that it gets a
@@ -116,20 +120,20 @@ extension Settings {
   /// Returns whether `timestamp` is at most `outstanding` above `last`.
   ///
   /// A Byzantine client may use any timestamp, so the sum may overflow.
-  fileprivate func isWithinReach(_ timestamp: Timestamp, of last: Timestamp) -> Bool {
-    let (most, isBeyond) = last.number.addingReportingOverflow(outstanding)
-    return isBeyond || timestamp.number <= most
+  fileprivate func isWithinClientWindow(_ timestamp: Timestamp, of last: Timestamp) -> Bool {
+    let (limit, didOverflow) = last.number.addingReportingOverflow(outstanding)
+    return didOverflow || timestamp.number <= limit
   }
 
   /// Whether a correct primary could get a request executed with what a replica holds.
   ///
   /// It cannot if an earlier request of the client is neither executed nor waiting.
   fileprivate func isExecutable(
-    _ request: Request, after replies: ReplyTable, among waiting: [Replica.Waiting]
+    _ request: Request, after replies: ReplyTable, among waiting: [Replica.WaitingRequest]
   ) -> Bool {
-    if restores(.waitingOnUnexecutableRequests) { return true }
+    if usesLegacy(.waitingOnUnexecutableRequests) { return true }
     var last: Timestamp = replies[request.client]?.timestamp ?? Timestamp(0)
-    guard keepsOrder else { return isWithinReach(request.timestamp, of: last) }
+    guard keepsOrder else { return isWithinClientWindow(request.timestamp, of: last) }
     while last.next < request.timestamp, !rulesOff.contains(.clientOrder) {
       last = last.next
       guard

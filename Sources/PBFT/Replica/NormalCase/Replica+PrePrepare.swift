@@ -3,12 +3,14 @@ extension Replica {
   /// ⟨⟨PRE-PREPARE, v, n, d⟩, m⟩: the primary has assigned n to the batch m (§4.2).
   ///
   /// The dispatcher has checked the signature, as it does for every handler.
-  mutating func receive(_ prePrepare: PrePrepare, _ attached: Batch?, _ effects: inout [Effect])
+  mutating func receive(
+    _ prePrepare: PrePrepare, _ attachedBatch: Batch?, _ effects: inout [Effect]
+  )
     -> RuleResult
   {
     let (v, n, d, i) = (prePrepare.view, prePrepare.sequence, prePrepare.digest, prePrepare.replica)
     // The replica is in view v, and h < n ≤ H.
-    if let result = checkViewAndWatermarks(.prePrepare(prePrepare, attached), v, n, i) {
+    if let result = checkViewAndWatermarks(.prePrepare(prePrepare, attachedBatch), v, n, i) {
       return result
     }
     if settings.usesMACs, let result = rejectionBelowStart(n) { return result }
@@ -19,13 +21,17 @@ extension Replica {
       return .notFromPrimary(i, primary: votingPrimary, in: view)
     }
     // d is the digest of m, and the clients have signed the requests.
-    let batch: Batch? = attached ?? heldBatch(with: d)
+    let batch: Batch? = attachedBatch ?? localBatch(with: d)
     if let batch, let result = checkRequests(batch, of: prePrepare, &effects) { return result }
     // The replica has not accepted a PRE-PREPARE for v and n with another digest.
     log.addSlotIfMissing(n)
-    if let held = log[at: n].prePrepare?.digest {
-      if held == d, !log[at: n].hasBatch, let batch { return installed(batch, at: n, &effects) }
-      if held == d || isOn(.onePrePrepare) { return .secondPrePrepare(n, held: held, offered: d) }
+    if let acceptedDigest = log[at: n].prePrepare?.digest {
+      if acceptedDigest == d, !log[at: n].hasBatch, let batch {
+        return installBatch(batch, at: n, &effects)
+      }
+      if acceptedDigest == d || isOn(.onePrePrepare) {
+        return .secondPrePrepare(n, logged: acceptedDigest, received: d)
+      }
       log[at: n].removeVotes(of: id)
     }
     let result: RuleResult = .prePrepareAccepted(n, in: view, low: low, high: high)
@@ -55,7 +61,7 @@ extension Replica {
     let n: SequenceNumber = prePrepare.sequence
     log[at: n].accept(prePrepare, in: settings)
     if let batch {
-      log[at: n].add(batch, whateverItsDigest: isOff(.digestMatches))
+      log[at: n].add(batch, ignoringDigest: isOff(.digestMatches))
       for request in batch.requests { enqueue(request) }
     }
     // If m was not attached, the backup fetches it before voting (not in the paper). Otherwise a

@@ -25,7 +25,7 @@ extension Replica {
     -> RuleResult
   {
     let (n, d, i) = (vote.sequence, vote.digest, vote.replica)
-    assert(admits(n) && satisfies(.active, isActive))
+    assert(isWithinWatermarks(n) && satisfies(.active, isActive))
     log.addSlotIfMissing(n)
     // The votes must come from different replicas.
     if log[at: n].hasVote(from: i, in: round), let result = checkSecondVote(vote, in: round) {
@@ -34,14 +34,17 @@ extension Replica {
     // A vote may arrive before its PRE-PREPARE, and stays in the log until the PRE-PREPARE arrives.
     if isOff(.voteBeforeProposal), log[at: n].prePrepare.isNil { return .earlyVoteDropped(n) }
     log[at: n].add(vote, in: round, settings)
-    guard let held = log[at: n].prePrepare?.digest else {
+    guard let acceptedDigest = log[at: n].prePrepare?.digest else {
       return .earlyVoteKept(n, have: log[at: n][round].count)
     }
     // A vote matches the PRE-PREPARE if it has the same digest; the slot holds only votes for this v and n.
-    if isOn(.voteForOtherDigest), d != held { return .otherDigest(n, held: held, offered: d) }
+    if isOn(.voteForOtherDigest), d != acceptedDigest {
+      return .otherDigest(n, logged: acceptedDigest, received: d)
+    }
     let have: Int = log[at: n].matchingVotes(in: round)
     advancePhase(of: n, &effects)
-    return .counted(round, n, have: have, need: round == .prepare ? needs.prepares : needs.quorum)
+    return .voteCounted(
+      round, n, have: have, need: round == .prepare ? needs.prepares : needs.quorum)
   }
 
   /// Rejects a sender's second vote, or returns nil if the vote may count.
@@ -53,7 +56,7 @@ extension Replica {
     }
     guard isOn(.oneVote), let earlier else { return nil }
     return .secondVote(
-      from: vote.replica, vote.sequence, held: earlier.digest, offered: vote.digest)
+      from: vote.replica, vote.sequence, logged: earlier.digest, received: vote.digest)
   }
 
   /// Acts once on each phase that n has newly reached; ``Slot/phase(in:)`` has the paper's predicates.
@@ -80,7 +83,7 @@ extension Replica {
   /// Advances the phase of every slot, skipping slots that a stable checkpoint removes along the
   /// way.
   mutating func advanceAllPhases(_ effects: inout [Effect]) {
-    for n in log.numbers where log.hasSlot(n) { advancePhase(of: n, &effects) }
+    for n in log.sequenceNumbers where log.hasSlot(n) { advancePhase(of: n, &effects) }
   }
 
   /// Multicasts ⟨PREPARE, v, n, d, i⟩ for the accepted PRE-PREPARE, once, and adds it to the log (§4.2).

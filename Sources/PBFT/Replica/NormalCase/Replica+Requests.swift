@@ -17,12 +17,14 @@ extension Replica {
       return result
     }
     if isOn(.requestNewest),
-      let held = waiting.first(where: { compete($0.request, request) })?.request,
-      held.timestamp >= t
+      let queuedRequest = waiting.first(where: { shareQueueEntry($0.request, request) })?.request,
+      queuedRequest.timestamp >= t
     {
       // If the client asks again, the primary may have missed the request.
-      if held.timestamp == t, isFromClient, isActive, !isPrimary { return relay(held, &effects) }
-      return .alreadyWaiting(t, held: held.timestamp)
+      if queuedRequest.timestamp == t, isFromClient, isActive, !isPrimary {
+        return relay(queuedRequest, &effects)
+      }
+      return .alreadyWaiting(t, queued: queuedRequest.timestamp)
     }
     guard isActive else { return keepForNewView(request, &effects) }
     enqueue(request, evenIfExecuted: isOff(.requestFresh))
@@ -54,14 +56,14 @@ extension Replica {
   /// Adds a request to the waiting queue, replacing an older request from the same client.
   mutating func enqueue(_ request: Request, evenIfExecuted: Bool = false) {
     if state.replies.hasExecuted(request), !evenIfExecuted { return }
-    if isBeforeFirst(request) { return }
+    if hasTimestampBelowOne(request) { return }
     if isOff(.requestNewest) {
       if waiting.contains(where: { $0.request == request }) { return }
-    } else if let index = waiting.firstIndex(where: { compete($0.request, request) }) {
+    } else if let index = waiting.firstIndex(where: { shareQueueEntry($0.request, request) }) {
       guard waiting[index].request.timestamp < request.timestamp else { return }
       waiting.remove(at: index)
     }
-    waiting.append(Waiting(request: request, isAssigned: false))
+    waiting.append(WaitingRequest(request: request, isAssigned: false))
   }
 
   /// Passes a request on to the primary (§4.1).
@@ -79,8 +81,8 @@ extension Replica {
     // Wait for re-proposed batches that are still being fetched, because they may already contain
     // the waiting requests.
     guard !waiting.isEmpty || isFillingEpoch, !isFetchingReproposals else { return }
-    while mayAssign(nextNumber), let batch = takeNextBatch() ?? nullRequestToFillEpoch(&effects) {
-      assign(nextNumber, to: batch, &effects)
+    while mayAssign(nextSequence), let batch = takeNextBatch() ?? nullRequestToFillEpoch(&effects) {
+      assign(nextSequence, to: batch, &effects)
     }
   }
 
@@ -97,7 +99,7 @@ extension Replica {
   }
 
   @inline(__always)
-  var nextNumber: SequenceNumber { max(lastAssigned, low).next }
+  var nextSequence: SequenceNumber { max(lastAssigned, low).next }
 
   /// Returns whether the primary may assign n, which must not exceed H or the last executed
   /// sequence number plus `assignAhead`.
@@ -106,7 +108,7 @@ extension Replica {
     // Sequence numbers saturate at `Int.max`, where n no longer exceeds `lastAssigned`.
     guard n > lastAssigned, n <= epochEnd else { return false }
     if isOff(.flowControl) { return true }
-    return n <= lastExecuted + settings.assignAhead && (settings.isWindowOpen || n <= high)
+    return n <= lastExecuted + settings.assignAhead && (settings.ignoresHighWatermark || n <= high)
   }
 
   /// The primary multicasts ⟨⟨PRE-PREPARE, v, n, d⟩, m⟩ and appends it to its log (§4.2).

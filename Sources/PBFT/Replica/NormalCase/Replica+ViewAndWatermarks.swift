@@ -8,13 +8,13 @@ extension Replica {
     // The replica is in view v (§4.2). During a view change it accepts none of these messages (§4.4).
     guard (v == view && isActive) || disabledRuleAdmits(v) else {
       if v >= view { return buffer(message(), for: v, from: i) }
-      if v.epoch < view.epoch { return .otherEpoch(v, own: view, isKnown: n <= low) }
-      return isActive ? .otherView(v, own: view) : .changingView(v, own: view)
+      if v.epoch < view.epoch { return .otherEpoch(v, ownView: view, isRedundant: n <= low) }
+      return isActive ? .otherView(v, ownView: view) : .changingView(v, ownView: view)
     }
     // h < n ≤ H (§4.2).
-    guard admits(n) else {
-      if n > high { learnAhead(i) }
-      return .outsideWatermarks(n, low: low, high: high, isKnown: n > .zero && n <= low)
+    guard isWithinWatermarks(n) else {
+      if n > high { recordVoteAboveWindow(from: i) }
+      return .outsideWatermarks(n, low: low, high: high, isRedundant: n > .zero && n <= low)
     }
     return checkEndOfEpoch(n)
   }
@@ -28,23 +28,31 @@ extension Replica {
   /// the paper).
   mutating func buffer(_ message: Message, for v: View, from i: ReplicaID) -> RuleResult {
     assert(canEnter(v))
-    guard isOn(.higherViewKept) else { return .laterViewDropped(v, own: view) }
-    let (held, limit) = (future.count { $0.author == .replica(i) }, 4 * settings.logSize)
-    guard satisfies(.bufferBound, held < limit) else {
-      return .bufferFull(for: i, have: held, limit: limit)
+    guard isOn(.higherViewKept) else { return .laterViewDropped(v, ownView: view) }
+    let (bufferedCount, limit) = (
+      bufferedMessages.count { $0.author == .replica(i) }, 4 * settings.logSize
+    )
+    guard satisfies(.bufferBound, bufferedCount < limit) else {
+      return .bufferFull(for: i, have: bufferedCount, limit: limit)
     }
-    guard satisfies(.oneVote, !future.contains(message)) else { return .alreadyBuffered(from: i) }
-    future.append(message)
-    return .laterViewBuffered(v, own: view)
+    guard satisfies(.oneVote, !bufferedMessages.contains(message)) else {
+      return .alreadyBuffered(from: i)
+    }
+    bufferedMessages.append(message)
+    return .laterViewBuffered(v, ownView: view)
   }
 
   /// Processes the messages that were buffered for the view just entered.
   mutating func receiveBufferedMessages(_ effects: inout [Effect]) {
-    let kept = future
-    future.removeAll()
-    for message in kept {
+    let messages = bufferedMessages
+    bufferedMessages.removeAll()
+    for message in messages {
       guard let messageView = message.view, messageView >= view else { continue }
-      if messageView > view { future.append(message) } else { receiveBuffered(message, &effects) }
+      if messageView > view {
+        bufferedMessages.append(message)
+      } else {
+        receiveBuffered(message, &effects)
+      }
     }
   }
 }

@@ -59,7 +59,7 @@ extension Replica {
 
   /// Retries, after each event, the work that MACs and the optimisations of §5 have deferred.
   @inline(never)
-  mutating func continueOptimisations(_ effects: inout [Effect]) {
+  mutating func retryDeferredWork(_ effects: inout [Effect]) {
     if !epochState.macs.isEmpty {
       retryUnconfirmedNewViews(&effects)
       retryUnverifiedProposals(&effects)
@@ -71,7 +71,7 @@ extension Replica {
 
   /// Rolls back any tentative execution and drops unverified requests when the replica leaves its
   /// view.
-  mutating func abandonView(_ effects: inout [Effect]) {
+  mutating func discardTentativeWork(_ effects: inout [Effect]) {
     rollBack(&effects)
     if settings.usesMACs { dropUnverifiedRequests() }
   }
@@ -80,12 +80,12 @@ extension Replica {
   /// garbage-collected.
   mutating func trimOptimisations() {
     let (low, lastExecuted): (SequenceNumber, SequenceNumber) = (low, lastExecuted)
-    var kept: OptimisationState = optimisations
-    kept.decisions.removeAll { [view] in $0.sequence <= lastExecuted || $0.epoch != view.epoch }
-    kept.executed.removeAll { $0.sequence <= low || $0.sequence > lastExecuted }
-    if kept.rolledBack?.sequence ?? .zero <= lastExecuted { kept.rolledBack = nil }
-    if kept.readFloor <= lastExecuted { kept.readFloor = .zero }
-    optimisations = kept
+    var trimmed: OptimisationState = optimisations
+    trimmed.decisions.removeAll { [view] in $0.sequence <= lastExecuted || $0.epoch != view.epoch }
+    trimmed.executed.removeAll { $0.sequence <= low || $0.sequence > lastExecuted }
+    if trimmed.rolledBack?.sequence ?? .zero <= lastExecuted { trimmed.rolledBack = nil }
+    if trimmed.readFloor <= lastExecuted { trimmed.readFloor = .zero }
+    optimisations = trimmed
   }
 
   /// Restores the executed batches and the read floor after a crash.

@@ -9,7 +9,7 @@ extension Replica {
       // The lagging replica may need this replica's votes for the slot, so ask for the messages
       // needed to commit it here too.
       if executed.wasForwarded, log[executed.sequence]?.handledPhase ?? .committed < .committed,
-        isNew || status.lacks.contains(where: { $0.sequence == executed.sequence })
+        isNew || status.missing.contains(where: { $0.sequence == executed.sequence })
       {
         isBehind = true
       }
@@ -29,12 +29,12 @@ extension Replica {
       return .refused(.decisionVouched, Values(.n, n.number))
     }
     guard decided.epoch == view.epoch, n <= epochEnd else {
-      return .otherEpoch(View(0, in: decided.epoch), own: view)
+      return .otherEpoch(View(0, in: decided.epoch), ownView: view)
     }
     guard n > lastExecuted,
       !decisions.contains(where: { $0.sequence == n && $0.replica == decided.replica })
     else { return .nothingNew(.decisionVouched, Values(.n, n.number)) }
-    guard admits(n) else {
+    guard isWithinWatermarks(n) else {
       return .outsideWatermarks(n, low: low, high: high)
     }
     // The digest does not cover signatures, so a Byzantine sender could replace them.
@@ -44,14 +44,14 @@ extension Replica {
       return .forgedRequest(forged)
     }
     optimisations.decisions.append(decided)
-    let have: Int = reports(agreeingWith: decided)
+    let have: Int = decisionCount(agreeingWith: decided)
     execute(&effects)
     return RuleResult(
-      .decisionVouched, have >= needs.weak ? .accepted : .kept,
-      Values(.n, n.number, .have, have, .need, needs.weak))
+      .decisionVouched, have >= needs.weakQuorum ? .accepted : .kept,
+      Values(.n, n.number, .have, have, .need, needs.weakQuorum))
   }
 
-  private func reports(agreeingWith decided: Decided) -> Int {
+  private func decisionCount(agreeingWith decided: Decided) -> Int {
     decisions.count {
       $0.sequence == decided.sequence && $0.digest == decided.digest && $0.epoch == view.epoch
     }
@@ -65,13 +65,13 @@ extension Replica {
     let n: SequenceNumber = lastExecuted.next
     guard n <= epochEnd,
       let decided = decisions.first(where: {
-        $0.sequence == n && reports(agreeingWith: $0) >= needs.weak
+        $0.sequence == n && decisionCount(agreeingWith: $0) >= needs.weakQuorum
       })
     else { return false }
     lastExecuted = n
     write(.durableExecuted, .decided(n, decided.batch), &effects)
     executeWithOptimisations(decided.batch, at: n, wasForwarded: true, &effects)
-    followExecution(of: n, &effects)
+    didExecute(n, &effects)
     return true
   }
 

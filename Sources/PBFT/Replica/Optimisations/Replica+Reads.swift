@@ -8,22 +8,23 @@ extension Replica {
     guard settings.hasFastReads, request.operation.isReadOnly || isOff(.onlyReads) else {
       return .refused(.onlyReads, values)
     }
-    if let held = pendingReads.first(where: { $0.request.client == request.client })?.request,
-      held.timestamp > request.timestamp
+    if let pendingRequest = pendingReads.first(where: { $0.request.client == request.client })?
+      .request,
+      pendingRequest.timestamp > request.timestamp
     {
-      return .alreadyWaiting(request.timestamp, held: held.timestamp)
+      return .alreadyWaiting(request.timestamp, queued: pendingRequest.timestamp)
     }
-    if let obstacle = readObstacle {
+    if let reason = reasonToDeferReads {
       optimisations.pendingReads.removeAll { $0.request.client == request.client }
       optimisations.pendingReads.append(read)
-      return obstacle
+      return reason
     }
     answer(read, &effects)
     return .accepted(.readCommitted, Values(.executed, lastExecuted.number))
   }
 
   /// Why this replica cannot answer a READ now, or nil.
-  public var readObstacle: RuleResult? {
+  public var reasonToDeferReads: RuleResult? {
     // The next epoch's members may already have accepted writes that this replica will never see.
     if let end = pendingMembers?.since, lastExecuted >= end, isOn(.noReadsAtChange) {
       return .kept(.noReadsAtChange, Values(.n, end.number))
@@ -33,8 +34,9 @@ extension Replica {
       return .kept(
         .readCommitted, Values(.n, tentative.sequence.number, .executed, lastExecuted.number))
     }
-    if let needed = transfer?.sequence ?? (lastExecuted < low ? low : nil) {
-      return .kept(.stateTransfer, Values(.n, needed.number, .executed, lastExecuted.number))
+    if let awaitedCheckpoint = transfer?.sequence ?? (lastExecuted < low ? low : nil) {
+      return .kept(
+        .stateTransfer, Values(.n, awaitedCheckpoint.number, .executed, lastExecuted.number))
     }
     guard isOn(.readAfterRollBack) else { return nil }
     // A client may have accepted what this replica has since rolled back.
@@ -47,12 +49,12 @@ extension Replica {
 
   mutating func answerPendingReads(_ effects: inout [Effect]) {
     let reads: [ReadRequest] = pendingReads
-    guard !reads.isEmpty, !isMember || readObstacle == nil else { return }
+    guard !reads.isEmpty, !isMember || reasonToDeferReads == nil else { return }
     optimisations.pendingReads.removeAll()
     guard isMember else { return }
     let values: Values = Values(.executed, lastExecuted.number)
     for read in reads {
-      processLater(.read(read), &effects) { replica, effects in
+      processDeferred(.read(read), &effects) { replica, effects in
         replica.answer(read, &effects)
         return .accepted(.readCommitted, values)
       }
@@ -68,11 +70,11 @@ extension Replica {
       _ = state.store.execute(request.operation)
       optimisations.tentativeState?.store = store
     }
-    let after: SequenceNumber = tentative?.sequence ?? lastExecuted
-    effects.observe(.answeredRead(request, result: result, after: after))
+    let lastApplied: SequenceNumber = tentative?.sequence ?? lastExecuted
+    effects.observe(.answeredRead(request, result: result, after: lastApplied))
     reply(
       .read, to: request, result, mayDigest: !read.wantsFullReplies,
-      version: version(of: request.operation.key, after: after), &effects)
+      version: version(of: request.operation.key, after: lastApplied), &effects)
   }
 
   /// The last sequence number that may have written a key, or the last checkpoint if that is later.

@@ -7,9 +7,9 @@ extension Replica {
     guard isActive, transfer.isNil, n <= epochEnd, isOn(.executeInOrder),
       log.hasSlot(n), !log[at: n].isExecutedEarly,
       log[at: n].handledPhase >= (isOff(.tentativePrepared) ? .prePrepared : .prepared),
-      tentative == nil, let batch = log[at: n].batch, canBeUndone(batch)
+      tentative == nil, let batch = log[at: n].batch, allowsTentativeExecution(batch)
     else { return }
-    let committed: Snapshot = state
+    let committedState: Snapshot = state
     if settings.clockBound != nil { advanceTime(by: batch) }
     var outcomes: [TentativeExecution.Outcome] = []
     for request in batch.requests {
@@ -23,7 +23,7 @@ extension Replica {
     optimisations.tentative = execution
     optimisations.tentativeState = state
     optimisations.rolledBack = nil
-    state = committed
+    state = committedState
     effects.observe(.executedTentatively(execution))
     reportDetail(.accepted(.tentativePrepared, Values(.n, n.number)), &effects)
     for outcome in outcomes where !outcome.isSkipped {
@@ -36,7 +36,7 @@ extension Replica {
   ///
   /// Reconfigurations are excluded because they change more than the state, and null requests
   /// because no client waits for them.
-  private func canBeUndone(_ batch: Batch) -> Bool {
+  private func allowsTentativeExecution(_ batch: Batch) -> Bool {
     !batch.isNull
       && !batch.requests.contains { if case .members = $0.operation { true } else { false } }
   }
@@ -54,13 +54,13 @@ extension Replica {
   mutating func confirmTentative(
     _ batch: Batch, at n: SequenceNumber, _ effects: inout [Effect]
   ) -> Bool {
-    guard let tentative, let after = optimisations.tentativeState, tentative.sequence == n,
+    guard let tentative, let tentativeState = optimisations.tentativeState, tentative.sequence == n,
       tentative.batch.digest == batch.digest
     else {
       rollBack(&effects)
       return false
     }
-    state = after
+    state = tentativeState
     optimisations.tentative = nil
     optimisations.tentativeState = nil
     reportDetail(.notYet(.rollBack, Values(.n, n.number)), &effects)
@@ -79,11 +79,11 @@ extension Replica {
 
   /// Discards the tentative state: the next view may order another batch at that sequence number (§5.1 returns to a checkpoint instead).
   mutating func rollBack(_ effects: inout [Effect]) {
-    guard let tentative, let after = optimisations.tentativeState else { return }
+    guard let tentative, let tentativeState = optimisations.tentativeState else { return }
     optimisations.tentative = nil
     optimisations.tentativeState = nil
     guard isOn(.rollBack) else {
-      state = after
+      state = tentativeState
       return
     }
     optimisations.rolledBack = tentative

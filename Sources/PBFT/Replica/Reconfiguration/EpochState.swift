@@ -12,11 +12,11 @@ struct EpochState: Hashable, Sendable {
   var checkpoints: [Checkpoint] = []
   var viewChanges: [ViewChange] = []
   var newView: NewView?
-  var timeoutsInVain: Int = 0
-  var successors: ReplicaSet?
+  var consecutiveTimeouts: Int = 0
+  var successorsWithState: ReplicaSet?
   /// A bit mask in which bit i is set if replica i has sent a vote above the high watermark since
   /// the watermarks last moved.
-  var aheadOfWindow: UInt16 = 0
+  var sendersAboveWindow: UInt16 = 0
   /// Proofs of later epochs, which the replica applies if it does not finish the current epoch by
   /// itself in time.
   var deferredProofs: [EpochProof] = []
@@ -89,14 +89,14 @@ extension Replica {
   /// used for back-off (§4.5.2).
   ///
   /// The count includes the replica's own timeouts and the first view change that it joins.
-  public internal(set) var timeoutsInVain: Int {
-    @inline(__always) get { epochState.timeoutsInVain }
-    @inline(__always) _modify { yield &epochState.timeoutsInVain }
+  public internal(set) var consecutiveTimeouts: Int {
+    @inline(__always) get { epochState.consecutiveTimeouts }
+    @inline(__always) _modify { yield &epochState.consecutiveTimeouts }
   }
 
   /// At a removed replica, the new members known to hold the state; nil once they form a quorum.
-  public internal(set) var successors: ReplicaSet? {
-    @inline(__always) get { epochState.successors }
-    @inline(__always) _modify { yield &epochState.successors }
+  public internal(set) var successorsWithState: ReplicaSet? {
+    @inline(__always) get { epochState.successorsWithState }
+    @inline(__always) _modify { yield &epochState.successorsWithState }
   }
 }

@@ -1,7 +1,7 @@
 /// The checks that reconfiguration adds to the paper's handlers. Each returns nil if the message passes.
 extension Replica {
   func checkMembership(ofSenderOf message: Message) -> RuleResult? {
-    guard case .replica(let sender) = message.author, !mayBeSent(message, by: sender) else {
+    guard case .replica(let sender) = message.author, !isAllowed(message, by: sender) else {
       return nil
     }
     return sender.index < settings.machineCount
@@ -9,7 +9,7 @@ extension Replica {
   }
 
   /// Returns whether `sender` has the membership status required to send this message.
-  private func mayBeSent(_ message: Message, by sender: ReplicaID) -> Bool {
+  private func isAllowed(_ message: Message, by sender: ReplicaID) -> Bool {
     // Only the members that decide a sequence number may vote on it.
     switch message {
     case .prePrepare(let vote, _): return members(at: vote.sequence).contains(sender)
@@ -19,8 +19,8 @@ extension Replica {
     default:
       if settings.members.contains(sender) { return true }
       // A non-member may only exchange catch-up messages and keys.
-      let isHelp: Bool = [.status, .fetch, .data, .epoch, .newKey].contains(message.kind)
-      return isHelp && sender.index < settings.machineCount
+      let isCatchUpMessage: Bool = [.status, .fetch, .data, .epoch, .newKey].contains(message.kind)
+      return isCatchUpMessage && sender.index < settings.machineCount
     }
   }
 
@@ -31,8 +31,8 @@ extension Replica {
     of message: Message, rejectedWith rejection: RuleResult?, _ effects: inout [Effect]
   ) -> RuleResult? {
     if !rejection.isNil || !isMember {
-      askIfOfLaterEpoch(message, &effects)
-      if let result = rejection ?? receiveOutside(message, &effects) { return result }
+      requestProofsIfLaterEpoch(message, &effects)
+      if let result = rejection ?? receiveAsNonMember(message, &effects) { return result }
     }
     let (v, sender): (View, ReplicaID)
     switch message {
@@ -45,14 +45,14 @@ extension Replica {
     default: return nil
     }
     guard v.epoch != view.epoch else { return nil }
-    return v > view ? buffer(message, for: v, from: sender) : .otherEpoch(v, own: view)
+    return v > view ? buffer(message, for: v, from: sender) : .otherEpoch(v, ownView: view)
   }
 
   /// Rejects a CHECKPOINT unless it comes from the epoch to which its sequence number belongs.
   @inline(__always)
   func checkEpoch(of checkpoint: Checkpoint) -> RuleResult? {
     satisfies(.oldVotesVoid, checkpoint.epoch == members(at: checkpoint.sequence).epoch)
-      ? nil : .otherEpoch(View(0, in: checkpoint.epoch), own: view)
+      ? nil : .otherEpoch(View(0, in: checkpoint.epoch), ownView: view)
   }
 
   /// Rejects a sequence number above this epoch's last checkpoint, which only the next epoch's

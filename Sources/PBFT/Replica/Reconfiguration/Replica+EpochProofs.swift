@@ -1,19 +1,19 @@
 /// How a replica learns of a later epoch and proves its own epoch to others (not in the paper).
 extension Replica {
   /// An EPOCH message with this replica's current epoch and its proofs.
-  var epoch: Message {
+  var epochMessage: Message {
     .epoch(Epoch(view.epoch, proofs: epochProofs, sender: .replica(id), by: signer))
   }
 
   /// Broadcasts an EPOCH message once this replica holds the epoch's initial state, so that others
   /// can rely on it for that state.
   func announceEpoch(_ effects: inout [Effect]) {
-    if canServeEpoch { effects.append(.broadcast(epoch)) }
+    if canServeEpoch { effects.append(.broadcast(epochMessage)) }
   }
 
   /// The next epoch's membership, if the replica holds its proof but is still trying to finish the
   /// current epoch.
-  package var provenMembers: Membership? {
+  package var provenNextMembers: Membership? {
     epochState.deferredProofs.first { $0.members.epoch == view.epoch + 1 }?.members
   }
 
@@ -26,9 +26,9 @@ extension Replica {
   ///
   /// Members of the same epoch use STATUS instead, but all the members that this replica knows may
   /// have left.
-  mutating func askIfOfLaterEpoch(_ message: Message, _ effects: inout [Effect]) {
-    guard settings.isReconfigurable, !settings.restores(.noRecoveryAcrossEpochs),
-      let number = message.keyEpoch, number > view.epoch, message.isAuthentic(for: id),
+  mutating func requestProofsIfLaterEpoch(_ message: Message, _ effects: inout [Effect]) {
+    guard settings.isReconfigurable, !settings.usesLegacy(.noRecoveryAcrossEpochs),
+      let messageEpoch = message.keyEpoch, messageEpoch > view.epoch, message.isAuthentic(for: id),
       case .replica(let sender) = message.author, sender != id,
       !isMember || !settings.members.contains(sender)
     else { return }
@@ -36,14 +36,14 @@ extension Replica {
     // later-epoch messages and multiply the traffic without limit.
     guard !epochState.askedForProofs.contains(sender) else { return }
     epochState.askedForProofs.insert(sender)
-    _ = reconcileEpoch(number, of: message.author, &effects)
+    _ = reconcileEpoch(messageEpoch, of: message.author, &effects)
   }
 
   /// Records that the replica may have missed messages, so that it sends a STATUS in each epoch
   /// that it enters.
-  mutating func noteAsking() {
-    if settings.isReconfigurable, !settings.restores(.noRecoveryAcrossEpochs) {
-      hasAskedForHelp = true
+  mutating func recordCatchUpRequest() {
+    if settings.isReconfigurable, !settings.usesLegacy(.noRecoveryAcrossEpochs) {
+      hasRequestedCatchUp = true
     }
   }
 
@@ -51,57 +51,61 @@ extension Replica {
   /// ahead for them.
   ///
   /// Returns the number of messages sent.
-  mutating func reconcileEpoch(_ number: Int, of other: Principal, _ effects: inout [Effect]) -> Int
+  mutating func reconcileEpoch(_ peerEpoch: Int, of peer: Principal, _ effects: inout [Effect])
+    -> Int
   {
-    guard number > view.epoch || epochProofs.count == view.epoch else { return 0 }
-    if number > view.epoch { noteAsking() }
-    effects.append(.send(epoch, to: other))
+    guard peerEpoch > view.epoch || epochProofs.count == view.epoch else { return 0 }
+    if peerEpoch > view.epoch { recordCatchUpRequest() }
+    effects.append(.send(epochMessage, to: peer))
     return 1
   }
 
   mutating func receive(_ message: Epoch, _ effects: inout [Effect]) -> RuleResult {
     if message.number < view.epoch {
-      let have = reconcileEpoch(message.number, of: message.sender, &effects)
-      return .accepted(.statusHelps, Values(.have, have))
+      let sentCount = reconcileEpoch(message.number, of: message.sender, &effects)
+      return .accepted(.statusHelps, Values(.have, sentCount))
     }
-    let before = view.epoch
-    if let finding = follow(message.proofs, &effects) { return finding }
+    let previousEpoch = view.epoch
+    if let result = applyEpochProofs(message.proofs, &effects) { return result }
     if message.number == view.epoch { recordSuccessor(message.sender, &effects) }
     let values = Values(.n, settings.members.since.number, .view, view.number)
-    return view.epoch > before
+    return view.epoch > previousEpoch
       ? .accepted(.epochProof, values) : .nothingNew(.epochProof, values)
   }
 
   /// Advances one epoch per proof, and returns the reason if a proof is rejected or deferred.
-  mutating func follow(_ proofs: [EpochProof], _ effects: inout [Effect]) -> RuleResult? {
+  mutating func applyEpochProofs(_ proofs: [EpochProof], _ effects: inout [Effect]) -> RuleResult? {
     for proof in proofs where proof.members.epoch == view.epoch + 1 {
-      guard let finding = follow(proof, &effects) else { continue }
-      if finding.verdict == .kept, !settings.restores(.noRecoveryAcrossEpochs) {
+      guard let result = applyEpochProof(proof, &effects) else { continue }
+      if result.verdict == .kept, !settings.usesLegacy(.noRecoveryAcrossEpochs) {
         epochState.deferredProofs = proofs
       }
-      return finding
+      return result
     }
     return nil
   }
 
   /// Enters the next epoch using only its proof, or returns the reason why the proof is rejected or
   /// deferred.
-  private mutating func follow(_ proof: EpochProof, _ effects: inout [Effect]) -> RuleResult? {
-    let earlier = laterMembers.prefix(view.epoch)
-    let have = proof.signers(among: settings.members, after: earlier)
+  private mutating func applyEpochProof(_ proof: EpochProof, _ effects: inout [Effect])
+    -> RuleResult?
+  {
+    let earlierMemberships = membershipHistory.prefix(view.epoch)
+    let signerCount = proof.signerCount(among: settings.members, after: earlierMemberships)
     let values = Values(
-      .n, proof.members.since.number, .view, View(0, in: proof.members.epoch).number, .have, have,
+      .n, proof.members.since.number, .view, View(0, in: proof.members.epoch).number, .have,
+      signerCount,
       .need, needs.stable)
-    guard have >= needs.stable else { return .refused(.epochProof, values) }
+    guard signerCount >= needs.stable else { return .refused(.epochProof, values) }
     // A member that may still reach the epoch's last checkpoint by itself defers the proof until
     // its resend timer fires.
-    guard lastExecuted >= proof.members.since || !isMember || periodsInVain > 0 else {
+    guard lastExecuted >= proof.members.since || !isMember || periodsWithoutProgress > 0 else {
       isBehind = true
       return .kept(.epochProof, values)
     }
-    let stable = proof.stable(after: earlier)
-    keep(proof, &effects)
-    begin(proof.members, from: stable, &effects)
+    let stable = proof.startingCheckpoint(after: earlierMemberships)
+    storeEpochProof(proof, &effects)
+    beginEpoch(proof.members, from: stable, &effects)
     announceEpoch(&effects)
     return nil
   }

@@ -6,14 +6,16 @@ extension Replica {
   /// Until then, this replica remains a full member of the current epoch.
   mutating func handOver(_ effects: inout [Effect]) {
     if let next = pendingMembers {
-      let isAtOnce = isOff(.stableHandOver) || isOff(.changeAtCheckpoint)
+      let skipsStableCheckpoint = isOff(.stableHandOver) || isOff(.changeAtCheckpoint)
       let values = Values(.n, next.since.number, .executed, lastExecuted.number)
       // The proof needs the state of the checkpoint, which may still be on its way.
-      if next.since <= lastExecuted, isAtOnce || (next.since <= low && holdsState(at: next.since)) {
+      if next.since <= lastExecuted,
+        skipsStableCheckpoint || (next.since <= low && holdsState(at: next.since))
+      {
         effects.report(.accepted(.stableHandOver, values))
         // Write the proof to disk before sending any message in the new epoch.
-        prove(next, &effects)
-        begin(next, from: nil, &effects)
+        buildEpochProof(next, &effects)
+        beginEpoch(next, from: nil, &effects)
         announceEpoch(&effects)
       } else if lastExecuted >= next.since {
         reportDetail(.notYet(.stableHandOver, values), &effects)
@@ -23,24 +25,27 @@ extension Replica {
     }
     // With the hand-over rules disabled, the epoch began before its proof existed, so try to build
     // the proof here.
-    if epochProofs.count < view.epoch, prove(settings.members, &effects) { announceEpoch(&effects) }
-    if isOff(.stayUntilTakenOver), successors != nil { halt() }
+    if epochProofs.count < view.epoch, buildEpochProof(settings.members, &effects) {
+      announceEpoch(&effects)
+    }
+    if isOff(.stayUntilTakenOver), successorsWithState != nil { stopServingState() }
   }
 
   /// Begins an epoch in view 0, whether or not this replica is a member.
   ///
   /// A member adopts `checkpoint`, the previous epoch's last checkpoint, before it proposes or
   /// votes.
-  mutating func begin(_ next: Membership, from checkpoint: StableProof?, _ effects: inout [Effect])
-  {
-    let servesState: Bool = isMember || !successors.isNil
-    let ended: EpochState = epochState
+  mutating func beginEpoch(
+    _ next: Membership, from checkpoint: StableProof?, _ effects: inout [Effect]
+  ) {
+    let servesState: Bool = isMember || !successorsWithState.isNil
+    let previousEpoch: EpochState = epochState
     stopTimer(&effects)
     if settings.hasOptimisations { rollBack(&effects) }
     epochState = EpochState(next, low: low, window: settings.logWindow)
-    carryOver(from: ended, endingAt: next.since, &effects)
-    signer = signer.grown(to: next.epoch)
-    followEpoch()
+    carryOver(from: previousEpoch, endingAt: next.since, &effects)
+    signer = signer.advanced(toEpoch: next.epoch)
+    updateMembership()
     if settings.hasOptimisations { trimOptimisations() }
     effects.report(.accepted(.oldKeysErased, Values(.view, view.number)))
     effects.report(.accepted(.sameEpoch, Values(.view, view.number)))
@@ -51,24 +56,28 @@ extension Replica {
       // format 1 session files.
       lastAssigned = max(low, min(lastExecuted, next.since))
       waiting.removeAll()
-      future.removeAll()
+      bufferedMessages.removeAll()
       // A removed replica stops voting, but serves the state until the new members hold it.
-      if servesState { successors = ReplicaSet() }
+      if servesState { successorsWithState = ReplicaSet() }
       return
     }
-    if settings.restores(.keepingSlotsAcrossEpochs) {
+    if settings.usesLegacy(.keepingSlotsAcrossEpochs) {
       // Release 0.2 fetched the state last. That order is safe once buffered messages for the old
       // epoch's sequence numbers are dropped.
-      future.removeAll { $0.kind != .viewChange && $0.sequence ?? next.since.next <= next.since }
+      bufferedMessages.removeAll {
+        $0.kind != .viewChange && $0.sequence ?? next.since.next <= next.since
+      }
     } else if let checkpoint {
       adopt(checkpoint, &effects)
     }
     resumeRequests(&effects)
     receiveBufferedMessages(&effects)
     propose(&effects)
-    if settings.restores(.keepingSlotsAcrossEpochs), let checkpoint { adopt(checkpoint, &effects) }
+    if settings.usesLegacy(.keepingSlotsAcrossEpochs), let checkpoint {
+      adopt(checkpoint, &effects)
+    }
     // A STATUS sent in an earlier epoch is answered only with epoch proofs, so send another.
-    if hasAskedForHelp { effects.append(.broadcast(.status(status))) }
+    if hasRequestedCatchUp { effects.append(.broadcast(.status(status))) }
   }
 
   /// Requeues the requests proposed above the end of an epoch, and discards their votes.
@@ -76,21 +85,21 @@ extension Replica {
   /// No replica has executed those requests, because execution is in order. Their slots survive
   /// only if a rule is disabled.
   private mutating func carryOver(
-    from ended: EpochState, endingAt end: SequenceNumber, _ effects: inout [Effect]
+    from previousEpoch: EpochState, endingAt end: SequenceNumber, _ effects: inout [Effect]
   ) {
     if isOff(.stableHandOver) || isOff(.changeAtCheckpoint)
-      || settings.restores(.keepingSlotsAcrossEpochs)
+      || settings.usesLegacy(.keepingSlotsAcrossEpochs)
     {
       // The last checkpoint may still have to become stable.
-      checkpoints = ended.checkpoints.filter { $0.sequence <= end }
-      log.slots = ended.log.slots.filter {
+      checkpoints = previousEpoch.checkpoints.filter { $0.sequence <= end }
+      log.slots = previousEpoch.log.slots.filter {
         $0.sequence <= min(end, lastExecuted) && $0.handledPhase == .committed
       }
     }
-    let above: [Slot] = ended.log.slots.filter { $0.sequence > end }
-    guard isOn(.oldVotesVoid), isOn(.changeAtCheckpoint) else { return log.slots += above }
-    for slot in above { for request in slot.batch?.requests ?? [] { enqueue(request) } }
-    effects.report(.accepted(.oldVotesVoid, Values(.n, end.number, .have, above.count)))
+    let slotsAboveEnd: [Slot] = previousEpoch.log.slots.filter { $0.sequence > end }
+    guard isOn(.oldVotesVoid), isOn(.changeAtCheckpoint) else { return log.slots += slotsAboveEnd }
+    for slot in slotsAboveEnd { for request in slot.batch?.requests ?? [] { enqueue(request) } }
+    effects.report(.accepted(.oldVotesVoid, Values(.n, end.number, .have, slotsAboveEnd.count)))
   }
 
   /// Returns whether the replica has executed up to n and is not replacing that state by a
@@ -102,20 +111,21 @@ extension Replica {
   /// Builds and stores an epoch's proof if the preceding checkpoint is stable at this replica, and
   /// returns whether it did.
   @discardableResult
-  private mutating func prove(_ members: Membership, _ effects: inout [Effect]) -> Bool {
+  private mutating func buildEpochProof(_ members: Membership, _ effects: inout [Effect]) -> Bool {
     guard stable.sequence == members.since,
-      let own = ownCheckpoints.first(where: { $0.sequence == members.since })
+      let ownCheckpoint = ownCheckpoints.first(where: { $0.sequence == members.since })
     else { return false }
-    keep(
+    storeEpochProof(
       EpochProof(
-        members: members, service: own.snapshot.serviceDigest, checkpoints: stable.checkpoints),
+        members: members, service: ownCheckpoint.snapshot.serviceDigest,
+        checkpoints: stable.checkpoints),
       &effects)
     return true
   }
 
-  mutating func keep(_ proof: EpochProof, _ effects: inout [Effect]) {
+  mutating func storeEpochProof(_ proof: EpochProof, _ effects: inout [Effect]) {
     epochProofs.append(proof)
-    if tells.contains(.writes) { effects.append(.write(.epoch(proof))) }
+    if reporting.contains(.writes) { effects.append(.write(.epoch(proof))) }
   }
 
   /// Whether null requests must fill the rest of the epoch, so that a reconfiguration need not wait for clients.
@@ -127,7 +137,7 @@ extension Replica {
   @inline(__always)
   func nullRequestToFillEpoch(_ effects: inout [Effect]) -> Batch? {
     guard isFillingEpoch else { return nil }
-    reportDetail(.accepted(.fillToCheckpoint, Values(.n, nextNumber.number)), &effects)
+    reportDetail(.accepted(.fillToCheckpoint, Values(.n, nextSequence.number)), &effects)
     return .null
   }
 
@@ -135,7 +145,7 @@ extension Replica {
   /// the paper).
   ///
   /// The timer restarts after each execution.
-  mutating func startTimerOnChange(_ effects: inout [Effect]) {
+  mutating func startReconfigurationTimer(_ effects: inout [Effect]) {
     startTimer(
       .change,
       .accepted(
@@ -147,6 +157,6 @@ extension Replica {
   /// An epoch's last CHECKPOINT is signed even with MACs, because it must prove the next epoch to
   /// third parties.
   var checkpointSigner: Signer {
-    state.epochs.last?.since == lastExecuted ? signer.signing : signer
+    state.epochs.last?.since == lastExecuted ? signer.usingSignatures : signer
   }
 }

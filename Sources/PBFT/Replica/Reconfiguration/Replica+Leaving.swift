@@ -1,33 +1,33 @@
 /// The behaviour of a non-member, which after its removal serves the state until the new members
 /// hold it (not in the paper).
 extension Replica {
-  mutating func halt() {
-    successors = nil
+  mutating func stopServingState() {
+    successorsWithState = nil
     ownCheckpoints.removeAll()
   }
 
   /// Records that a member of the new epoch holds the state; once a quorum does, a replica that has
   /// left is no longer needed.
   mutating func recordSuccessor(_ sender: Principal, _ effects: inout [Effect]) {
-    guard case .replica(let replica) = sender, var held = successors else { return }
-    if settings.members.contains(replica) { held.insert(replica) }
-    successors = held
-    let values = Values(.have, held.count, .need, needs.quorum)
-    guard settings.members.isQuorum(held) else {
+    guard case .replica(let replica) = sender, var holders = successorsWithState else { return }
+    if settings.members.contains(replica) { holders.insert(replica) }
+    successorsWithState = holders
+    let values = Values(.have, holders.count, .need, needs.quorum)
+    guard settings.members.isQuorum(holders) else {
       return reportDetail(.notYet(.stayUntilTakenOver, values), &effects)
     }
     effects.report(.accepted(.stayUntilTakenOver, values))
-    halt()
+    stopServingState()
   }
 
   /// Makes a removed replica notify again the new members that have not confirmed that they hold
   /// the state.
-  func callSuccessors(_ effects: inout [Effect]) {
-    guard let successors else { return }
-    for member in settings.members.replicas where !successors.contains(member) {
-      effects.append(.send(epoch, to: .replica(member)))
+  func notifySuccessors(_ effects: inout [Effect]) {
+    guard let successorsWithState else { return }
+    for member in settings.members.replicas where !successorsWithState.contains(member) {
+      effects.append(.send(epochMessage, to: .replica(member)))
       // A member whose announcement was lost repeats it in answer to STATUS.
-      if !settings.restores(.noRecoveryAcrossEpochs) {
+      if !settings.usesLegacy(.noRecoveryAcrossEpochs) {
         effects.append(.send(.status(status), to: .replica(member)))
       }
     }
@@ -35,16 +35,16 @@ extension Replica {
 
   /// After a restart, a former member finds out again whether its successors hold the state.
   mutating func resumeServing() {
-    if !settings.restores(.noRecoveryAcrossEpochs), successors.isNil, view.epoch > 0,
+    if !settings.usesLegacy(.noRecoveryAcrossEpochs), successorsWithState.isNil, view.epoch > 0,
       !ownCheckpoints.isEmpty
     {
-      successors = ReplicaSet()
+      successorsWithState = ReplicaSet()
     }
   }
 
   /// Rejects a message that a non-member must not process, or returns nil if the normal handler
   /// applies.
-  mutating func receiveOutside(_ message: Message, _ effects: inout [Effect]) -> RuleResult? {
+  mutating func receiveAsNonMember(_ message: Message, _ effects: inout [Effect]) -> RuleResult? {
     switch message {
     case .epoch, .status, .fetch, .data, .newKey: return nil
     case .checkpoint(let checkpoint) where checkpoint.sequence <= low: return nil

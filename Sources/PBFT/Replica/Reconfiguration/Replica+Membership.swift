@@ -12,47 +12,50 @@ extension Replica {
 
   /// Whether the replica knows of no reconfiguration.
   @inline(__always)
-  var hasOnlyFounders: Bool { state.epochs.isEmpty && epochProofs.isEmpty }
+  var hasInitialMembership: Bool { state.epochs.isEmpty && epochProofs.isEmpty }
 
   /// Returns the membership that orders sequence number n.
   @inline(__always)
   public func members(at n: SequenceNumber) -> Membership {
-    hasOnlyFounders ? settings.members : earlierMembers(at: n)
+    hasInitialMembership ? settings.members : lookUpMembers(at: n)
   }
 
-  private func earlierMembers(at n: SequenceNumber) -> Membership {
-    laterMembers.last { n > $0.since } ?? settings.founders
+  private func lookUpMembers(at n: SequenceNumber) -> Membership {
+    membershipHistory.last { n > $0.since } ?? settings.initialMembers
   }
 
   /// Returns the membership of a view's epoch, or the current membership if that epoch is unknown.
   func members(of view: View) -> Membership {
     if view.epoch == self.view.epoch { return settings.members }
-    let later = laterMembers
+    let history = membershipHistory
     return view.epoch == 0
-      ? settings.founders
-      : later.indices.contains(view.epoch - 1) ? later[view.epoch - 1] : settings.members
+      ? settings.initialMembers
+      : history.indices.contains(view.epoch - 1) ? history[view.epoch - 1] : settings.members
   }
 
   /// The membership after each reconfiguration that this replica has executed or holds a proof of,
   /// oldest first.
-  var laterMembers: [Membership] {
-    let known: [Membership] =
+  var membershipHistory: [Membership] {
+    let longestHistory: [Membership] =
       state.epochs.count >= epochProofs.count ? state.epochs : epochProofs.map(\.members)
-    guard known.count < view.epoch else { return known }
+    guard longestHistory.count < view.epoch else { return longestHistory }
     // Without the hand-over rules an epoch can begin without its proof, so neither list is complete.
-    let all: [Membership] = epochProofs.map(\.members) + state.epochs
-    return (1...view.epoch).map { epoch in all.first { $0.epoch == epoch } ?? settings.members }
+    let candidates: [Membership] = epochProofs.map(\.members) + state.epochs
+    return (1...view.epoch).map { epoch in
+      candidates.first { $0.epoch == epoch } ?? settings.members
+    }
   }
 
   /// Returns the vote thresholds of the membership that orders sequence number n.
   @inline(__always)
-  func needs(at n: SequenceNumber) -> Thresholds {
-    hasOnlyFounders ? needs : Thresholds(earlierMembers(at: n).cluster, without: settings.rulesOff)
+  func thresholds(at n: SequenceNumber) -> Thresholds {
+    hasInitialMembership
+      ? needs : Thresholds(lookUpMembers(at: n).cluster, without: settings.rulesOff)
   }
 
   /// Updates `epochEnd` and the membership for the current epoch, and recounts the votes if the
   /// members have changed.
-  mutating func followEpoch() {
+  mutating func updateMembership() {
     epochEnd =
       isOff(.oldVotesVoid) ? SequenceNumber(.max) : pendingMembers?.since ?? SequenceNumber(.max)
     if epochEnd.number < .max {
@@ -60,31 +63,31 @@ extension Replica {
       // above its end.
       checkpoints.removeAll { [epochEnd] in $0.sequence > epochEnd }
     }
-    let members = view.epoch == 0 ? settings.founders : laterMembers[view.epoch - 1]
+    let members = view.epoch == 0 ? settings.initialMembers : membershipHistory[view.epoch - 1]
     guard members != settings.members else { return }
     settings.members = members
-    for place in log.slots.indices { log.slots[place].countAgain(in: settings) }
+    for index in log.slots.indices { log.slots[index].recountVotes(in: settings) }
   }
 
   /// Executes a reconfiguration request, with the same outcome at every replica.
   ///
   /// Returns the reply text: the sequence number after which the new epoch begins, or the reason
   /// for rejection.
-  mutating func change(
+  mutating func executeReconfiguration(
     _ change: MembershipChange, by client: ClientID, at n: SequenceNumber, _ effects: inout [Effect]
   ) -> String {
-    let members = state.epochs.last ?? settings.founders
-    if let (finding, reason) = rejection(of: change, by: client, at: n, members) {
-      reportDetail(finding, &effects)
+    let members = state.epochs.last ?? settings.initialMembers
+    if let (result, reason) = rejection(of: change, by: client, at: n, members) {
+      reportDetail(result, &effects)
       return "refused: \(reason)"
     }
     // The next checkpoint is the same at every replica, and is within the watermarks because the
     // log size L is a multiple of the interval K.
     let interval = settings.checkpointInterval
     let checkpoint = SequenceNumber((n.number + interval - 1) / interval * interval)
-    let next = members.after(change, since: isOff(.changeAtCheckpoint) ? n : checkpoint)
+    let next = members.applying(change, since: isOff(.changeAtCheckpoint) ? n : checkpoint)
     state.epochs.append(next)
-    followEpoch()
+    updateMembership()
     reportDetail(
       .accepted(.changeAtCheckpoint, Values(.n, next.since.number, .interval, interval)), &effects)
     reportDetail(.notYet(.oldKeysErased, Values(.view, view.number)), &effects)
@@ -99,7 +102,7 @@ extension Replica {
   private func rejection(
     of change: MembershipChange, by client: ClientID, at n: SequenceNumber, _ members: Membership
   ) -> (RuleResult, String)? {
-    let epoch = Values(.have, change.epoch, .need, members.epoch)
+    let epochValues = Values(.have, change.epoch, .need, members.epoch)
     if !client.isAdministrator {
       return (
         .refused(.administratorAsks, Values(.client, Int(client.number))),
@@ -113,20 +116,20 @@ extension Replica {
     }
     if change.epoch != members.epoch {
       return (
-        .refused(.changeForEpoch, epoch),
+        .refused(.changeForEpoch, epochValues),
         "it is made for epoch \(change.epoch), and this is epoch \(members.epoch)"
       )
     }
     for replica in change.joining {
       if members.contains(replica) {
-        return (.refused(.changeForEpoch, epoch), "\(replica) is a member already")
+        return (.refused(.changeForEpoch, epochValues), "\(replica) is a member already")
       }
       if replica.index >= settings.machineCount {
-        return (.refused(.changeForEpoch, epoch), "there is no \(replica)")
+        return (.refused(.changeForEpoch, epochValues), "there is no \(replica)")
       }
     }
-    if let stranger = change.leaving.first(where: { !members.contains($0) }) {
-      return (.refused(.changeForEpoch, epoch), "\(stranger) is no member")
+    if let nonMember = change.leaving.first(where: { !members.contains($0) }) {
+      return (.refused(.changeForEpoch, epochValues), "\(nonMember) is no member")
     }
     let count = members.cluster.replicaCount + change.joining.count - change.leaving.count
     guard count >= (isOff(.leastMembers) ? 1 : 4) else {

@@ -3,27 +3,27 @@
 extension Replica {
   /// The maximum number of multi-request batches to try against a digest before fetching the batch
   /// instead.
-  private static let mostArrangements: Int = 400
+  private static let maxCandidateBatches: Int = 400
 
   /// The batch with this digest, if it is in the log or consists of waiting requests.
   ///
   /// A batch with a clock value cannot be rebuilt from its requests.
-  func heldBatch(with digest: Digest) -> Batch? {
-    guard !settings.restores(.fetchingHeldRequests) else { return nil }
+  func localBatch(with digest: Digest) -> Batch? {
+    guard !settings.usesLegacy(.fetchingHeldRequests) else { return nil }
     if let logged = log.slots.lazy.flatMap(\.batches).first(where: { $0.digest == digest }) {
       return logged
     }
     let requests: [Request] = waiting.map(\.request)
     var candidates: [[Request]] = requests.map { [$0] }
-    var remaining: Int = Self.mostArrangements
+    var remaining: Int = Self.maxCandidateBatches
     for _ in 0..<settings.batchSize {
       if let match = candidates.lazy.map({ Batch($0) }).first(where: { $0.digest == digest }) {
         return match
       }
-      let longer = candidates.lazy.flatMap { start in
-        requests.filter { !start.contains($0) }.map { start + [$0] }
+      let extendedCandidates = candidates.lazy.flatMap { partialBatch in
+        requests.filter { !partialBatch.contains($0) }.map { partialBatch + [$0] }
       }
-      candidates = Array(longer.prefix(remaining))
+      candidates = Array(extendedCandidates.prefix(remaining))
       remaining -= candidates.count
     }
     return nil
@@ -31,11 +31,11 @@ extension Replica {
 
   /// Resumes each accepted PRE-PREPARE whose missing requests have since arrived.
   mutating func completeBatches(_ effects: inout [Effect]) {
-    for n in log.numbers {
+    for n in log.sequenceNumbers {
       guard log.hasSlot(n), let accepted = log[at: n].prePrepare,
-        !log[at: n].hasBatch, let batch = heldBatch(with: accepted.digest), batch.clock == nil
+        !log[at: n].hasBatch, let batch = localBatch(with: accepted.digest), batch.clock == nil
       else { continue }
-      _ = installed(batch, at: n, &effects)
+      _ = installBatch(batch, at: n, &effects)
     }
   }
 

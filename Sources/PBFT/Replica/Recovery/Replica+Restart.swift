@@ -6,21 +6,21 @@ extension Replica {
   /// the disk.
   public init(
     restoring disk: StableStorage, as id: ReplicaID, settings: Settings, signer: Signer,
-    telling tells: ReportingOptions = .everything
+    telling reporting: ReportingOptions = .everything
   ) {
-    self.init(id, settings: settings, signer: signer, telling: tells)
+    self.init(id, settings: settings, signer: signer, telling: reporting)
     view = disk.view
     epochProofs = disk.epochs
     isActive = disk.isActive
     newView = disk.newView
     enteredView = disk.newView?.view ?? View(0)
-    if let own = disk.viewChange { viewChanges = [own] }
+    if let ownViewChange = disk.viewChange { viewChanges = [ownViewChange] }
     lastExecutionView = disk.lastExecutionView
     stable = disk.stable
     log.advance(to: stable.sequence)
     ownCheckpoints = disk.checkpoints.filter { $0.sequence >= stable.sequence }
     checkpoints = ownCheckpoints.map(\.message).filter { $0.sequence > low }
-    repeatExecution(from: disk)
+    replayExecution(from: disk)
     resumeEpoch()
     for entry in disk.entries where log.contains(entry.sequence) { restore(entry) }
     if settings.usesMACs { restoreClaims(from: disk) }
@@ -28,34 +28,34 @@ extension Replica {
     lastAssigned = max(
       low, newView?.prePrepares.last?.sequence ?? low, macs.startingCheckpoint?.sequence ?? low,
       log.slots.last { $0.prePrepare != nil }?.sequence ?? low)
-    resumeWaiting()
+    restoreWaitingRequests()
     // Resume fetching the stable checkpoint if the replica has not executed up to it, or if its own
     // state has a different digest.
     if lastExecuted < low || holdsWrongState, let digest = stable.digest {
-      let others = stable.checkpoints.map(\.replica).filter { $0 != id }
-      if !others.isEmpty, isOn(.stateTransfer) {
-        transfer = Transfer(sequence: low, digest: digest, sources: others, attempt: 0)
+      let sources = stable.checkpoints.map(\.replica).filter { $0 != id }
+      if !sources.isEmpty, isOn(.stateTransfer) {
+        transfer = Transfer(sequence: low, digest: digest, sources: sources, attempt: 0)
       }
     }
   }
 
   private var holdsWrongState: Bool {
-    !settings.restores(.cancellingStateRepair)
+    !settings.usesLegacy(.cancellingStateRepair)
       && ownCheckpoints.contains { $0.sequence == low && $0.digest != stable.digest }
   }
 
   /// Loads the last checkpoint on the disk and re-executes the later batches in order.
-  private mutating func repeatExecution(from disk: StableStorage) {
+  private mutating func replayExecution(from disk: StableStorage) {
     if let last = disk.checkpoints.last {
       state = last.snapshot
       lastExecuted = last.sequence
     }
     // These effects were already reported before the crash.
-    var told: [Effect] = []
+    var discardedEffects: [Effect] = []
     while let batch = disk[lastExecuted.next]?.executed, lastExecuted.next > lastExecuted {
       lastExecuted = lastExecuted.next
       if settings.clockBound != nil { advanceTime(by: batch) }
-      for request in batch.requests { _ = run(request, at: lastExecuted, &told) }
+      for request in batch.requests { _ = run(request, at: lastExecuted, &discardedEffects) }
     }
   }
 
@@ -68,8 +68,8 @@ extension Replica {
       viewChanges = []
     }
     enteredView = max(enteredView, View(0, in: view.epoch))
-    signer = signer.grown(to: view.epoch)
-    followEpoch()
+    signer = signer.advanced(toEpoch: view.epoch)
+    updateMembership()
   }
 
   /// Rebuilds a log slot from the disk: the current view's PRE-PREPARE and votes, or an earlier
@@ -112,7 +112,7 @@ extension Replica {
   /// Requeues the unexecuted requests of accepted PRE-PREPAREs.
   ///
   /// Requests that were only queued are lost in a crash, and their clients retransmit them (§4.1).
-  private mutating func resumeWaiting() {
+  private mutating func restoreWaitingRequests() {
     for slot in log.slots where slot.sequence > lastExecuted {
       for request in slot.batch?.requests ?? [] {
         enqueue(request)
@@ -127,49 +127,49 @@ extension Replica {
 extension StableStorage {
   /// Returns a failed rule result for each view, vote, checkpoint or execution that a crashing
   /// replica has not written to this disk.
-  public func forgotten(by replica: Replica) -> [RuleResult] {
-    var findings: [RuleResult] = []
+  public func durabilityViolations(of replica: Replica) -> [RuleResult] {
+    var results: [RuleResult] = []
     if view < replica.view || (view == replica.view && isActive != replica.isActive) {
       let rule: Rule = replica.isActive ? .durableNewView : .durableView
-      findings.append(.refused(rule, Values(.view, replica.view.number, .ownView, view.number)))
+      results.append(.refused(rule, Values(.view, replica.view.number, .ownView, view.number)))
     }
-    for slot in replica.log.slots { findings += forgotten(slot, by: replica) }
-    for own in replica.ownCheckpoints where !checkpoints.contains(own) {
-      findings.append(.refused(.durableCheckpoint, Values(.n, own.sequence.number)))
+    for slot in replica.log.slots { results += durabilityViolations(in: slot, of: replica) }
+    for checkpoint in replica.ownCheckpoints where !checkpoints.contains(checkpoint) {
+      results.append(.refused(.durableCheckpoint, Values(.n, checkpoint.sequence.number)))
     }
     var executed = checkpoints.last?.sequence ?? .zero
     while self[executed.next]?.executed != nil, executed.next > executed {
       executed = executed.next
     }
     if executed < replica.lastExecuted {
-      findings.append(
+      results.append(
         .refused(
           .durableExecuted,
           Values(.n, executed.number, .executed, replica.lastExecuted.number)))
     }
-    return findings
+    return results
   }
 
-  private func forgotten(_ slot: Slot, by replica: Replica) -> [RuleResult] {
-    var findings: [RuleResult] = []
+  private func durabilityViolations(in slot: Slot, of replica: Replica) -> [RuleResult] {
+    var results: [RuleResult] = []
     let entry = self[slot.sequence]
     let values = Values(.n, slot.sequence.number, .view, replica.view.number)
     if let accepted = slot.prePrepare,
       accepted.replica == replica.id || slot.prepares.contains(where: { $0.replica == replica.id }),
       entry?.accepted != accepted
     {
-      findings.append(.refused(.durablePrePrepared, values))
+      results.append(.refused(.durablePrePrepared, values))
     }
     if let commit = slot.commits.first(where: { $0.replica == replica.id }),
       entry?.prepared?.view != commit.view || entry?.prepared?.digest != commit.digest
     {
-      findings.append(.refused(.durablePrepared, values))
+      results.append(.refused(.durablePrepared, values))
     } else if let proof = slot.certificate, entry?.prepared?.view ?? View(-1) < proof.view {
-      findings.append(
+      results.append(
         .refused(
           .durablePrepared, Values(.n, slot.sequence.number, .view, proof.view.number)))
     }
-    return findings
+    return results
   }
 }
 
@@ -178,7 +178,7 @@ extension Replica {
   /// enabled.
   @inline(__always)
   func write(_ rule: Rule, _ record: @autoclosure () -> StableRecord?, _ effects: inout [Effect]) {
-    guard tells.contains(.writes), !isOff(rule), let record = record() else { return }
+    guard reporting.contains(.writes), !isOff(rule), let record = record() else { return }
     effects.append(.write(record))
   }
 

@@ -5,8 +5,8 @@ extension Replica {
   @inline(__always)
   var isSomethingMissing: Bool {
     if epochState.askedForProofs.mask != 0 { return true }
-    guard isMember else { return !successors.isNil }
-    if !isActive || !transfer.isNil || isBehind || waitsForRequests || !future.isEmpty {
+    guard isMember else { return !successorsWithState.isNil }
+    if !isActive || !transfer.isNil || isBehind || waitsForRequests || !bufferedMessages.isEmpty {
       return true
     }
     if let last = ownCheckpoints.last, last.sequence > low { return true }
@@ -26,18 +26,18 @@ extension Replica {
   /// no timer running.
   @inline(__always)
   mutating func updateResendTimer(_ effects: inout [Effect]) {
-    if mark == resendMark, !resendToken.isNil { return }
+    if currentProgress == progressAtResendTimerStart, !resendToken.isNil { return }
     restartResendTimer(&effects)
   }
 
   /// Whether the replica has made progress since it last set the resend timer.
   @inline(__always)
-  var hasProgressed: Bool { mark != resendMark }
+  var hasProgressed: Bool { currentProgress != progressAtResendTimerStart }
 
   private mutating func restartResendTimer(_ effects: inout [Effect]) {
-    if hasProgressed { periodsInVain = 0 }
+    if hasProgressed { periodsWithoutProgress = 0 }
     // Test the common case first, because calling `isSomethingMissing` copies the replica.
-    if (isMember && !waiting.isEmpty && periodsInVain == 0) || isSomethingMissing {
+    if (isMember && !waiting.isEmpty && periodsWithoutProgress == 0) || isSomethingMissing {
       setResendTimer(&effects)
     } else if resendToken != nil {
       resendToken = nil
@@ -48,13 +48,13 @@ extension Replica {
   private mutating func setResendTimer(_ effects: inout [Effect]) {
     let token = nextToken()
     resendToken = token
-    resendMark = mark
+    progressAtResendTimerStart = currentProgress
     effects.append(.setTimer(.resend, token: token, after: settings.resendPeriod))
   }
 
   @inline(__always)
-  private var mark: ResendMark {
-    ResendMark(view: view, isActive: isActive, lastExecuted: lastExecuted, low: low)
+  private var currentProgress: ProgressMarker {
+    ProgressMarker(view: view, isActive: isActive, lastExecuted: lastExecuted, low: low)
   }
 
   mutating func resendTimerFired(_ token: Int, _ effects: inout [Effect]) {
@@ -66,40 +66,42 @@ extension Replica {
       effects.report(.notYet(.resend, values))
       // If the user fired the timer manually, send a STATUS anyway, because other replicas may be
       // further ahead.
-      if token == Self.forcedToken, !settings.restores(.noStatusOnForcedResend) {
-        noteAsking()
+      if token == Self.forcedToken, !settings.usesLegacy(.noStatusOnForcedResend) {
+        recordCatchUpRequest()
         effects.append(.broadcast(.status(status)))
       }
       return
     }
     // Messages are still missing after a full period without progress.
     effects.report(.accepted(.resend, values))
-    askAgain(&effects)
+    requestMissingMessages(&effects)
   }
 
-  private mutating func askAgain(_ effects: inout [Effect]) {
+  private mutating func requestMissingMessages(_ effects: inout [Effect]) {
     epochState.askedForProofs = ReplicaSet()
-    guard isMember else { return callSuccessors(&effects) }
+    guard isMember else { return notifySuccessors(&effects) }
     isBehind = false
-    periodsInVain += 1
-    noteAsking()
+    periodsWithoutProgress += 1
+    recordCatchUpRequest()
     if !epochState.deferredProofs.isEmpty {
-      let before: Int = view.epoch
-      _ = follow(epochState.deferredProofs, &effects)
-      if view.epoch > before { return }
+      let previousEpoch: Int = view.epoch
+      _ = applyEpochProofs(epochState.deferredProofs, &effects)
+      if view.epoch > previousEpoch { return }
     }
     // The VIEW-CHANGE is sent again until a NEW-VIEW for this view or a higher one has been processed.
-    if !isActive, let own = renewedViewChange { effects.append(.broadcast(own)) }
+    if !isActive, let ownViewChange = viewChangeToResend {
+      effects.append(.broadcast(ownViewChange))
+    }
     if isActive, !isPrimary { for entry in waiting { relay(entry.request, &effects) } }
     effects.append(.broadcast(.status(status)))
     // Prefer a later checkpoint, because the sources may have discarded the checkpoint being
     // fetched.
     if let (n, digest) = checkpointAhead, n > transfer?.sequence ?? .zero {
-      if !settings.restores(.askingOneSourceAtATime) { transfer?.attempt += 1 }
+      if !settings.usesLegacy(.askingOneSourceAtATime) { transfer?.attempt += 1 }
       startTransfer(n, digest, &effects)
     } else if transfer != nil {
-      transfer?.turnToNext(
-        orOneOf: epochProofs.isEmpty ? [] : settings.members.replicas.filter { $0 != id })
+      transfer?.advanceSource(
+        adding: epochProofs.isEmpty ? [] : settings.members.replicas.filter { $0 != id })
       fetchState(&effects)
     }
     completeBatches(&effects)
@@ -112,28 +114,30 @@ extension Replica {
   ///
   /// If no replica is waiting for the messages lost during the outage, the loss would otherwise go
   /// undetected.
-  mutating func handleReconnection(_ other: ReplicaID, isWhole: Bool, _ effects: inout [Effect]) {
+  mutating func handleReconnection(
+    _ peer: ReplicaID, isBidirectional: Bool, _ effects: inout [Effect]
+  ) {
     guard isOn(.reconnect) else { return }
-    let values = Values(.replica, other.index)
-    guard isWhole else { return effects.report(.notYet(.reconnect, values)) }
+    let values = Values(.replica, peer.index)
+    guard isBidirectional else { return effects.report(.notYet(.reconnect, values)) }
     effects.report(.accepted(.reconnect, values))
-    noteAsking()
-    noteOpenQuestion(to: [other])
-    effects.append(.send(.status(status), to: .replica(other)))
+    recordCatchUpRequest()
+    recordPendingStatus(to: [peer])
+    effects.append(.send(.status(status), to: .replica(peer)))
   }
 
   /// Records that `sender` has voted above the high watermark H.
   ///
   /// Any f + 1 such senders include a correct replica, which shows that this replica is behind.
-  mutating func learnAhead(_ sender: ReplicaID) {
-    if settings.restores(.ignoringVotesAboveWindow) { return }
-    epochState.aheadOfWindow |= 1 << UInt16(sender.index)
-    if epochState.aheadOfWindow.nonzeroBitCount >= needs.vouching { isBehind = true }
+  mutating func recordVoteAboveWindow(from sender: ReplicaID) {
+    if settings.usesLegacy(.ignoringVotesAboveWindow) { return }
+    epochState.sendersAboveWindow |= 1 << UInt16(sender.index)
+    if epochState.sendersAboveWindow.nonzeroBitCount >= needs.stateTransfer { isBehind = true }
   }
 
   /// A STATUS message with this replica's progress and missing messages.
   var status: Status {
-    let lacks: [MissingMessages] = log.slots.filter {
+    let missing: [MissingMessages] = log.slots.filter {
       $0.sequence > low && $0.handledPhase < .committed
     }.map {
       MissingMessages(
@@ -142,25 +146,26 @@ extension Replica {
     }
     return Status(
       view: view, isActive: isActive, lowWatermark: low, lastExecuted: lastExecuted,
-      lacks: lacks, periods: periodsInVain, replica: id, by: signer)
+      lacks: missing, periods: periodsWithoutProgress, replica: id, by: signer)
   }
 
   /// Sends the missing messages to a replica that is behind.
   mutating func receive(_ status: Status, _ effects: inout [Effect]) -> RuleResult {
-    let to = Principal.replica(status.replica)
+    let recipient = Principal.replica(status.replica)
     guard isOn(.statusHelps) else { return .kept(.statusHelps) }
     if status.view.epoch != view.epoch {
-      let have = reconcileEpoch(status.view.epoch, of: to, &effects)
-      return .accepted(.statusHelps, Values(.replica, status.replica.index, .have, have))
+      let sentCount = reconcileEpoch(status.view.epoch, of: recipient, &effects)
+      return .accepted(.statusHelps, Values(.replica, status.replica.index, .have, sentCount))
     }
-    let before = effects.count
+    let initialEffectCount = effects.count
     if !settings.members.contains(status.replica), view.epoch > 0,
-      !settings.restores(.noRecoveryAcrossEpochs)
+      !settings.usesLegacy(.noRecoveryAcrossEpochs)
     {
       // A former member needs no votes; its STATUS asks whether this replica holds the state.
-      if canServeEpoch { effects.append(.send(epoch, to: to)) }
+      if canServeEpoch { effects.append(.send(epochMessage, to: recipient)) }
       return .accepted(
-        .statusHelps, Values(.replica, status.replica.index, .have, effects.count - before))
+        .statusHelps,
+        Values(.replica, status.replica.index, .have, effects.count - initialEffectCount))
     }
     if status.view < view || (status.view == view && !status.isActive) {
       if settings.usesMACs { resendAcknowledgements(to: status.replica, &effects) }
@@ -168,9 +173,9 @@ extension Replica {
         if let newView { resend(.newView(newView), to: status.replica, &effects) }
         // Also send the new view's votes, which the receiver buffers. If it asked for them only
         // after entering the view, its view-change timer could expire first.
-        resendVotes(to: status, lacking: [], &effects)
-      } else if let own = renewedViewChange {
-        effects.append(.send(own, to: to))
+        resendVotes(to: status, missing: [], &effects)
+      } else if let ownViewChange = viewChangeToResend {
+        effects.append(.send(ownViewChange, to: recipient))
       }
     }
     // Send the stable checkpoint's whole proof: the log below it is gone, and some of its signers
@@ -178,18 +183,18 @@ extension Replica {
     if stable.sequence > status.lowWatermark {
       for checkpoint in stable.checkpoints {
         if checkpoint.isSigned {
-          effects.append(.send(.checkpoint(checkpoint), to: to))
+          effects.append(.send(.checkpoint(checkpoint), to: recipient))
         } else {
           resend(.checkpoint(checkpoint), to: status.replica, &effects)
         }
       }
     }
-    for own in ownCheckpoints
-    where own.sequence > max(status.lowWatermark, stable.sequence) {
-      resend(.checkpoint(own.message), to: status.replica, &effects)
+    for checkpoint in ownCheckpoints
+    where checkpoint.sequence > max(status.lowWatermark, stable.sequence) {
+      resend(.checkpoint(checkpoint.message), to: status.replica, &effects)
     }
     if isActive, status.isActive, status.view == view {
-      resendVotes(to: status, lacking: status.lacks, &effects)
+      resendVotes(to: status, missing: status.missing, &effects)
     }
     if settings.forwardsDecisions { forwardDecisions(to: status, &effects) }
     if (status.view > view && status.isActive) || status.lastExecuted > lastExecuted
@@ -199,7 +204,7 @@ extension Replica {
     }
     return .accepted(
       .statusHelps,
-      Values(.replica, status.replica.index, .have, effects.count - before))
+      Values(.replica, status.replica.index, .have, effects.count - initialEffectCount))
   }
 
   /// Resends the proposals and votes that the sender of a STATUS is missing.
@@ -209,27 +214,28 @@ extension Replica {
   /// executed batches. Signed messages can be forwarded, but messages with MACs cannot: see
   /// ``resend(_:to:_:)``.
   private func resendVotes(
-    to status: Status, lacking lacks: [MissingMessages], _ effects: inout [Effect]
+    to status: Status, missing missingMessages: [MissingMessages], _ effects: inout [Effect]
   ) {
-    let to: ReplicaID = status.replica
-    let asksAgain = status.periods > 1
+    let recipient: ReplicaID = status.replica
+    let isRepeatedStatus = status.periodsWithoutProgress > 1
     for slot in log.slots {
-      let lack = lacks.first { $0.sequence == slot.sequence }
-      guard lack != nil || slot.sequence > status.lastExecuted else { continue }
+      let missing = missingMessages.first { $0.sequence == slot.sequence }
+      guard missing != nil || slot.sequence > status.lastExecuted else { continue }
       // Only the primary resends the PRE-PREPARE of a batch that has not been executed.
-      if isPrimary || (asksAgain && slot.sequence <= lastExecuted), lack?.hasPrePrepare != true,
-        let held = slot.prePrepare, let batch = slot.batch
+      if isPrimary || (isRepeatedStatus && slot.sequence <= lastExecuted),
+        missing?.hasPrePrepare != true,
+        let prePrepare = slot.prePrepare, let batch = slot.batch
       {
-        resend(.prePrepare(held, batch), to: to, &effects)
+        resend(.prePrepare(prePrepare, batch), to: recipient, &effects)
       }
-      func isLacking(_ voter: ReplicaID, _ held: UInt16?) -> Bool {
-        (voter == id || asksAgain) && (held ?? 0) & (1 << UInt16(voter.index)) == 0
+      func shouldResendVote(_ voter: ReplicaID, _ receivedMask: UInt16?) -> Bool {
+        (voter == id || isRepeatedStatus) && (receivedMask ?? 0) & (1 << UInt16(voter.index)) == 0
       }
-      for prepare in slot.prepares where isLacking(prepare.replica, lack?.prepares) {
-        resend(.prepare(prepare), to: to, &effects)
+      for prepare in slot.prepares where shouldResendVote(prepare.replica, missing?.prepares) {
+        resend(.prepare(prepare), to: recipient, &effects)
       }
-      for commit in slot.commits where isLacking(commit.replica, lack?.commits) {
-        resend(.commit(commit), to: to, &effects)
+      for commit in slot.commits where shouldResendVote(commit.replica, missing?.commits) {
+        resend(.commit(commit), to: recipient, &effects)
       }
     }
   }
@@ -238,21 +244,23 @@ extension Replica {
   /// rejects forwarded MACs (§5.2).
   func resend(_ message: Message, to receiver: ReplicaID, _ effects: inout [Effect]) {
     guard !settings.usesMACs || message.author == .replica(id) else { return }
-    effects.append(.send(renewed(message, for: receiver), to: .replica(receiver)))
+    effects.append(.send(reauthenticated(message, for: receiver), to: .replica(receiver)))
   }
 
   /// Resends this replica's messages for the view change in progress, or for all unexecuted
   /// sequence numbers.
   func resendUndecided(to receiver: ReplicaID, _ effects: inout [Effect]) {
     guard isActive else {
-      if let own = renewedViewChange { effects.append(.send(own, to: .replica(receiver))) }
+      if let ownViewChange = viewChangeToResend {
+        effects.append(.send(ownViewChange, to: .replica(receiver)))
+      }
       if receiver == primary { resendAcknowledgements(to: receiver, &effects) }
       return
     }
     if let newView, mayLackNewView(receiver) { resend(.newView(newView), to: receiver, &effects) }
     for slot in log.slots where slot.sequence > lastExecuted {
-      if let held = slot.prePrepare, let batch = slot.batch {
-        resend(.prePrepare(held, batch), to: receiver, &effects)
+      if let prePrepare = slot.prePrepare, let batch = slot.batch {
+        resend(.prePrepare(prePrepare, batch), to: receiver, &effects)
       }
       for prepare in slot.prepares { resend(.prepare(prepare), to: receiver, &effects) }
       for commit in slot.commits { resend(.commit(commit), to: receiver, &effects) }
@@ -262,21 +270,21 @@ extension Replica {
   /// Returns whether a backup may have missed the NEW-VIEW: work is pending, nothing has executed
   /// in this view, and the backup has sent no PREPARE.
   private func mayLackNewView(_ backup: ReplicaID) -> Bool {
-    isSomethingMissing && lastExecutionView < view && !settings.restores(.recoveringOnlyByTimer)
+    isSomethingMissing && lastExecutionView < view && !settings.usesLegacy(.recoveringOnlyByTimer)
       && !log.slots.contains { slot in slot.prepares.contains { $0.replica == backup } }
   }
 
   /// Handles a restart: clears the timers and buffered messages, broadcasts a STATUS and resumes
   /// pending work.
   mutating func restart(_ effects: inout [Effect]) {
-    noteAsking()
+    recordCatchUpRequest()
     if settings.hasOptimisations {
       rollBack(&effects)
       optimisations.pendingReads.removeAll()
     }
     if settings.usesMACs {
       refreshKeys(&effects)
-      noteOpenQuestion(to: settings.machines)
+      recordPendingStatus(to: settings.machines)
     }
     guard isMember else {
       resendToken = nil
@@ -288,9 +296,9 @@ extension Replica {
     viewChangeTimer = nil
     resendToken = nil
     idleToken = nil
-    future.removeAll()
-    if !isActive, let own = renewedViewChange {
-      effects.append(.broadcast(own))
+    bufferedMessages.removeAll()
+    if !isActive, let ownViewChange = viewChangeToResend {
+      effects.append(.broadcast(ownViewChange))
       if reasonNotToStartTimer == nil {
         startTimer(
           .newView,

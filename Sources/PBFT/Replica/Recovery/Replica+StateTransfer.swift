@@ -2,7 +2,7 @@
 extension Replica {
   /// The highest checkpoint above `lastExecuted` that enough replicas vouch for to allow a state
   /// transfer, or nil.
-  public var fetchable: SequenceNumber? { checkpointAhead?.0 }
+  public var fetchableCheckpoint: SequenceNumber? { checkpointAhead?.0 }
 
   /// The highest checkpoint above `lastExecuted` that 2f + 1 replicas agree on, or nil.
   ///
@@ -12,40 +12,46 @@ extension Replica {
   var checkpointAhead: (SequenceNumber, Digest)? {
     var best: (SequenceNumber, Digest)?
     // Executions on top of a state that is being replaced by a transfer do not count.
-    let known = min(lastExecuted, transfer?.sequence ?? lastExecuted)
-    for held in checkpoints
-    where held.sequence > known && held.sequence > best?.0 ?? .zero {
+    let lastTrustedSequence = min(lastExecuted, transfer?.sequence ?? lastExecuted)
+    for checkpoint in checkpoints
+    where checkpoint.sequence > lastTrustedSequence && checkpoint.sequence > best?.0 ?? .zero {
       // Any f + 1 senders include a correct replica (TOCS 2002, §4.4; the 1999 proof has 2f + 1).
-      let needs = needs(at: held.sequence)
+      let needs = thresholds(at: checkpoint.sequence)
       // With decision forwarding, f + 1 always suffice: MACs cannot prove a stable checkpoint to
       // others, and a replica that got its state by transfer has no batches to send in DECIDED.
       let needed =
-        isOutOfReach(held.sequence) || settings.forwardsDecisions ? needs.vouching : needs.stable
-      if votes(for: held.sequence, held.digest) >= needed { best = (held.sequence, held.digest) }
+        isAboveWindow(checkpoint.sequence) || settings.forwardsDecisions
+        ? needs.stateTransfer : needs.stable
+      if votes(for: checkpoint.sequence, checkpoint.digest) >= needed {
+        best = (checkpoint.sequence, checkpoint.digest)
+      }
     }
     return best
   }
 
   /// Returns whether n is above the high watermark H and that limit is enforced.
   @inline(__always)
-  private func isOutOfReach(_ n: SequenceNumber) -> Bool { n > high && !settings.isWindowOpen }
+  private func isAboveWindow(_ n: SequenceNumber) -> Bool {
+    n > high && !settings.ignoresHighWatermark
+  }
 
   /// Starts a state transfer if f + 1 replicas vouch for a checkpoint above H, which the log can
   /// never reach (TOCS 2002, §6.2.2).
   ///
   /// `checkpoint` has just arrived, and `voteCount` replicas have sent a matching CHECKPOINT.
   mutating func fetchStateIfBehind(
-    _ checkpoint: Checkpoint, votes have: Int, _ effects: inout [Effect]
+    _ checkpoint: Checkpoint, votes voteCount: Int, _ effects: inout [Effect]
   ) {
-    if isOutOfReach(checkpoint.sequence), have < needs.vouching {
+    if isAboveWindow(checkpoint.sequence), voteCount < needs.stateTransfer {
       let values = Values(
-        .have, have, .need, needs.vouching, .n, checkpoint.sequence.number, .high, high.number)
+        .have, voteCount, .need, needs.stateTransfer, .n, checkpoint.sequence.number, .high,
+        high.number)
       reportDetail(.notYet(.checkpointVouched, values), &effects)
     }
     // With MACs, fetch after one resend period: key changes lose messages even in a healthy
     // cluster, and waiting a second period would cause a view change.
-    let hasWaited: Bool = settings.usesMACs && periodsInVain > 0
-    guard let (n, digest) = checkpointAhead, isOutOfReach(n) || hasWaited else { return }
+    let hasWaited: Bool = settings.usesMACs && periodsWithoutProgress > 0
+    guard let (n, digest) = checkpointAhead, isAboveWindow(n) || hasWaited else { return }
     startTransfer(n, digest, &effects)
   }
 
@@ -54,16 +60,16 @@ extension Replica {
     _ effects: inout [Effect]
   ) {
     if let transfer, transfer.sequence >= n { return }
-    let vouching =
+    let holders =
       sources
       ?? checkpoints.filter { $0.sequence == n && $0.digest == digest }.map(\.replica)
-    let others = vouching.filter { $0 != id }
-    guard !others.isEmpty, isOn(.stateTransfer) else { return }
+    let otherHolders = holders.filter { $0 != id }
+    guard !otherHolders.isEmpty, isOn(.stateTransfer) else { return }
     if settings.executesTentatively { rollBack(&effects) }
     // Failed attempts count for a later checkpoint too, or a faulty replica that always vouches first
     // would be the only one asked.
-    let attempt: Int = settings.restores(.askingOneSourceAtATime) ? 0 : transfer?.attempt ?? 0
-    transfer = Transfer(sequence: n, digest: digest, sources: others, attempt: attempt)
+    let attempt: Int = settings.usesLegacy(.askingOneSourceAtATime) ? 0 : transfer?.attempt ?? 0
+    transfer = Transfer(sequence: n, digest: digest, sources: otherHolders, attempt: attempt)
     // Stop the request timer during the transfer (not in the paper). A timer for the NEW-VIEW keeps
     // running (§4.4).
     if isActive { stopTimer(&effects) }
@@ -71,7 +77,8 @@ extension Replica {
       .accepted(
         .stateTransfer,
         Values(
-          .n, n.number, .executed, lastExecuted.number, .have, others.count, .high, high.number)))
+          .n, n.number, .executed, lastExecuted.number, .have, otherHolders.count, .high,
+          high.number)))
     fetchState(&effects)
   }
 
@@ -79,7 +86,8 @@ extension Replica {
   /// that source.
   func fetchState(onlyFrom receiver: ReplicaID? = nil, _ effects: inout [Effect]) {
     guard let transfer else { return }
-    for source in transfer.asked(under: settings) where receiver == nil || receiver == source {
+    for source in transfer.sourcesToAsk(under: settings) where receiver == nil || receiver == source
+    {
       let fetch: Fetch = Fetch(
         .state(transfer.sequence, transfer.digest), replica: id, by: signer.addressing(source))
       effects.append(.send(.fetch(fetch), to: .replica(source)))
@@ -90,15 +98,15 @@ extension Replica {
   /// certified or voted for it.
   func fetchMissingBatches(_ effects: inout [Effect]) {
     for slot in log.slots where slot.prePrepare != nil && !slot.hasBatch {
-      fetchBatch(at: slot.sequence, from: vouching(for: slot), &effects)
+      fetchBatch(at: slot.sequence, from: batchSources(for: slot), &effects)
     }
   }
 
-  private func vouching(for slot: Slot) -> [ReplicaID] {
+  private func batchSources(for slot: Slot) -> [ReplicaID] {
     guard let digest = slot.prePrepare?.digest else { return [] }
     // With MACs, ask all members: VIEW-CHANGEs do not show which replica holds the batch, and the
     // correct holder may be outside V.
-    if settings.usesMACs, isTakenOver(slot) { return settings.members.replicas }
+    if settings.usesMACs, isReproposed(slot) { return settings.members.replicas }
     var replicas: [ReplicaID] = []
     for viewChange in newView?.viewChanges ?? [] {
       for proof in viewChange.prepared
@@ -127,7 +135,7 @@ extension Replica {
   }
 
   mutating func receive(_ fetch: Fetch, _ effects: inout [Effect]) -> RuleResult {
-    let to = Principal.replica(fetch.replica)
+    let recipient = Principal.replica(fetch.replica)
     let values = Values(.n, fetch.item.sequence.number, .replica, fetch.replica.index)
     let content: DataMessage.Content?
     switch fetch.item {
@@ -140,14 +148,14 @@ extension Replica {
     guard let content else {
       // If the data has been garbage-collected, this replica's CHECKPOINT points the requester to a
       // later state (§4.4).
-      if let own = ownCheckpoints.first, own.sequence >= fetch.item.sequence {
-        resend(.checkpoint(own.message), to: fetch.replica, &effects)
+      if let ownCheckpoint = ownCheckpoints.first, ownCheckpoint.sequence >= fetch.item.sequence {
+        resend(.checkpoint(ownCheckpoint.message), to: fetch.replica, &effects)
       }
       return .refused(.dataHeld, values)
     }
     let data: DataMessage = DataMessage(
       fetch.item, content, replica: id, by: signer.addressing(fetch.replica))
-    effects.append(.send(.data(data), to: to))
+    effects.append(.send(.data(data), to: recipient))
     return .accepted(.dataHeld, values)
   }
 
@@ -155,37 +163,37 @@ extension Replica {
     let n = data.item.sequence
     switch (data.item, data.content) {
     case (.batch(_, let digest), .batch(let batch)):
-      if settings.usesMACs, storeAwaitedBody(batch, at: n, &effects) {
-        return .accepted(.dataDigest, Values(.n, n.number, .held, batch.digest.number))
+      if settings.usesMACs, storeAwaitedBatch(batch, at: n, &effects) {
+        return .accepted(.dataDigest, Values(.n, n.number, .held, batch.digest.integerPrefix))
       }
       guard log.hasSlot(n), log[at: n].prePrepare?.digest == digest,
         !log[at: n].hasBatch
       else {
-        return unwanted(n, isHeld: log[n]?.batches.contains(batch) ?? (n <= low))
+        return unrequestedDataResult(n, isDuplicate: log[n]?.batches.contains(batch) ?? (n <= low))
       }
       guard batch.digest == digest || isOff(.dataDigest) else { return wrongDigest(data) }
       // Fetched requests must be signed by their clients, like all other requests (§4.2).
       for request in batch.requests
       where !request.isAuthentic(for: id) && isOn(.requestsAuthentic)
-        && !isBelieved(request, in: batch, at: n, &effects)
+        && !isVouchedFor(request, in: batch, at: n, &effects)
       {
         return .forgedRequest(request)
       }
       // The clock reading is part of the batch, so it could not be checked when the PRE-PREPARE
       // arrived alone.
-      if isOn(.clockNear), !isTakenOver(log[at: n]), !isClockSettled(of: batch, at: n),
-        let finding = rejectionOfClock(in: batch)
+      if isOn(.clockNear), !isReproposed(log[at: n]), !isClockSettled(of: batch, at: n),
+        let result = rejectionOfClock(in: batch)
       {
-        return finding
+        return result
       }
-      return installed(batch, at: n, &effects)
+      return installBatch(batch, at: n, &effects)
     case (.state(_, let digest), .state(let snapshot)):
       guard let transfer, transfer.sequence == n, transfer.digest == digest else {
-        return unwanted(n, isHeld: n <= lastExecuted)
+        return unrequestedDataResult(n, isDuplicate: n <= lastExecuted)
       }
       guard snapshot.digest == digest || isOff(.dataDigest) else { return wrongDigest(data) }
       install(snapshot, n, digest, &effects)
-      return .accepted(.dataDigest, Values(.n, n.number, .held, digest.number))
+      return .accepted(.dataDigest, Values(.n, n.number, .held, digest.integerPrefix))
     default:
       return .refused(.dataWanted, Values(.n, n.number))
     }
@@ -193,27 +201,29 @@ extension Replica {
 
   /// Returns the result for DATA that is not awaited: ignored if the replica already has the data,
   /// otherwise rejected.
-  private func unwanted(_ n: SequenceNumber, isHeld: Bool) -> RuleResult {
-    RuleResult(.dataWanted, isHeld ? .nothingNew : .refused, Values(.n, n.number))
+  private func unrequestedDataResult(_ n: SequenceNumber, isDuplicate: Bool) -> RuleResult {
+    RuleResult(.dataWanted, isDuplicate ? .nothingNew : .refused, Values(.n, n.number))
   }
 
   private func wrongDigest(_ data: DataMessage) -> RuleResult {
     .refused(
       .dataDigest,
       Values(
-        .n, data.item.sequence.number, .held, data.item.digest.number, .offered,
-        data.content.digest.number))
+        .n, data.item.sequence.number, .held, data.item.digest.integerPrefix, .offered,
+        data.content.digest.integerPrefix))
   }
 
   /// Stores a batch that arrived after its PRE-PREPARE was accepted, and resumes agreement on that
   /// slot.
-  mutating func installed(
+  mutating func installBatch(
     _ batch: Batch, at n: SequenceNumber, _ effects: inout [Effect]
   ) -> RuleResult {
-    log[at: n].add(batch, whateverItsDigest: isOff(.dataDigest) || isOff(.digestMatches))
+    log[at: n].add(batch, ignoringDigest: isOff(.dataDigest) || isOff(.digestMatches))
     for request in batch.requests {
       enqueue(request)
-      if isPrimary, !isUsedUp(n), let index = waiting.firstIndex(where: { $0.request == request }) {
+      if isPrimary, !isSequenceConsumed(n),
+        let index = waiting.firstIndex(where: { $0.request == request })
+      {
         waiting[index].isAssigned = true
       }
     }
@@ -224,7 +234,7 @@ extension Replica {
     }
     startTimerIfNeeded(&effects)
     propose(&effects)
-    return .accepted(.dataDigest, Values(.n, n.number, .held, batch.digest.number))
+    return .accepted(.dataDigest, Values(.n, n.number, .held, batch.digest.integerPrefix))
   }
 
   /// Installs a fetched checkpoint state and resumes execution, without ending any view change in
@@ -234,16 +244,16 @@ extension Replica {
   ) {
     transfer = nil
     state = snapshot
-    followEpoch()
+    updateMembership()
     lastExecuted = n
     if settings.hasOptimisations { trimOptimisations() }
     // A state transfer counts as progress, so reset the timeout back-off.
-    timeoutsInVain = 0
+    consecutiveTimeouts = 0
     effects.observe(.transferred(n, digest))
     for entry in snapshot.replies.all { dropAnswered(entry.client) }
     let checkpoint = Checkpoint(
       sequence: n, digest: digest, replica: id, in: members(at: n).epoch, by: checkpointSigner)
-    record(checkpoint, snapshot, &effects)
+    publishCheckpoint(checkpoint, snapshot, &effects)
     if !epochProofs.isEmpty { announceEpoch(&effects) }
     // The checkpoint that ends the epoch was stable before its state arrived.
     if epochEnd <= low { handOver(&effects) }
@@ -251,7 +261,7 @@ extension Replica {
     updateTimer(&effects)
     propose(&effects)
     // The replica rejected messages above its old high watermark, so it asks for them again.
-    if isMember, !settings.restores(.recoveringOnlyByTimer) {
+    if isMember, !settings.usesLegacy(.recoveringOnlyByTimer) {
       effects.append(.broadcast(.status(status)))
     }
   }
@@ -275,7 +285,7 @@ extension Replica {
   mutating func verifyState(
     at n: SequenceNumber, _ digest: Digest, from sources: [ReplicaID], _ effects: inout [Effect]
   ) {
-    guard settings.restores(.cancellingStateRepair) else {
+    guard settings.usesLegacy(.cancellingStateRepair) else {
       return repairState(at: n, digest, from: sources, &effects)
     }
     if let transfer, transfer.sequence <= n { self.transfer = nil }

@@ -26,22 +26,22 @@ public struct Selection: Hashable, Sendable {
   /// A row for each sequence number above min-s up to max-s.
   public let rows: [Row]
   /// The count of sequence numbers up to max-s that have no row because of the `maxRows` limit.
-  public let omitted: Int
+  public let omittedRowCount: Int
   /// The accepted NEW-VIEW's set *O* if it differs from the set computed from V, otherwise nil.
   ///
   /// Such a NEW-VIEW is accepted only with the rule `new-view-computed` disabled.
-  public internal(set) var believed: [PrePrepare]?
+  public internal(set) var unverifiedPrePrepares: [PrePrepare]?
 
   /// The sequence numbers and digests that the new view actually starts with.
-  public var taken: [(sequence: SequenceNumber, digest: Digest)] {
-    believed?.map { ($0.sequence, $0.digest) } ?? rows.map { ($0.sequence, $0.digest) }
+  public var reproposals: [(sequence: SequenceNumber, digest: Digest)] {
+    unverifiedPrePrepares?.map { ($0.sequence, $0.digest) } ?? rows.map { ($0.sequence, $0.digest) }
   }
 
   /// The maximum number of rows, equal to the largest allowed log size.
   ///
   /// The limit matters only with the watermarks disabled, when one PRE-PREPARE for n = 1,000,000
   /// would produce a million rows.
-  public static let mostRows = 4_000
+  public static let maxRows = 4_000
 
   /// Computes O from V.
   ///
@@ -54,15 +54,18 @@ public struct Selection: Hashable, Sendable {
     }
     let minS = stable.sequence
     let maxS: SequenceNumber = viewChanges.flatMap(\.prepared).map(\.sequence).reduce(minS, max)
-    let proofs: [SequenceNumber: [Report]] = Self.reports(in: viewChanges)
+    let proofs: [SequenceNumber: [CertificateSummary]] = Self.certificatesBySequence(
+      in: viewChanges)
     var rows: [Row] = []
-    let last = min(maxS, minS + Self.mostRows)
+    let last = min(maxS, minS + Self.maxRows)
     for number in minS.number..<last.number {
       let n = SequenceNumber(number + 1)
       // Choose the certificate for n with the highest view, or the null request if there is none
       // (§4.4).
-      let candidates: [Report] = proofs[n] ?? []
-      var chosen: Report? = candidates.filter { $0.view >= View(0) }.max { $0.view < $1.view }
+      let candidates: [CertificateSummary] = proofs[n] ?? []
+      var chosen: CertificateSummary? = candidates.filter { $0.view >= View(0) }.max {
+        $0.view < $1.view
+      }
       if rulesOff.contains(.highestView) {
         chosen = candidates.filter { $0.view < View(.max) }.min { $0.view < $1.view }
       }
@@ -82,13 +85,13 @@ public struct Selection: Hashable, Sendable {
     self.maxS = maxS
     self.stable = stable
     self.rows = rows
-    omitted = maxS.number - last.number
+    omittedRowCount = maxS.number - last.number
   }
 }
 
 extension Selection {
   /// The parts of a prepared certificate that the selection depends on.
-  private struct Report {
+  private struct CertificateSummary {
     let view: View
     let digest: Digest
     /// The index in V of the VIEW-CHANGE that contains the certificate.
@@ -96,29 +99,31 @@ extension Selection {
   }
 
   /// The certificates for each sequence number, in the order of V.
-  private static func reports(in viewChanges: [ViewChange]) -> [SequenceNumber: [Report]] {
-    var reports: [SequenceNumber: [Report]] = [:]
+  private static func certificatesBySequence(in viewChanges: [ViewChange]) -> [SequenceNumber:
+    [CertificateSummary]]
+  {
+    var certificates: [SequenceNumber: [CertificateSummary]] = [:]
     for source in viewChanges.indices {
       for proof in viewChanges[source].prepared {
-        reports[proof.sequence, default: []].append(
-          Report(view: proof.view, digest: proof.digest, source: source))
+        certificates[proof.sequence, default: []].append(
+          CertificateSummary(view: proof.view, digest: proof.digest, source: source))
       }
     }
-    return reports
+    return certificates
   }
 
   /// Creates a selection from the outcome of a ``ClaimDecision``, for the view change with MACs.
   init(minS: SequenceNumber, maxS: SequenceNumber, stable: StableProof, rows: [Row]) {
     (self.minS, self.maxS, self.stable, self.rows) = (minS, maxS, stable, rows)
-    omitted = 0
+    omittedRowCount = 0
   }
 
   /// Returns rule results that explain each row of O: the chosen and superseded certificates, or
   /// the use of a null request.
   static func ruleResults(
-    on viewChanges: [ViewChange], _ selection: Selection, _ off: RuleSet
+    on viewChanges: [ViewChange], _ selection: Selection, _ rulesOff: RuleSet
   ) -> [RuleResult] {
-    let proofs: [SequenceNumber: [Report]] = reports(in: viewChanges)
+    let proofs: [SequenceNumber: [CertificateSummary]] = certificatesBySequence(in: viewChanges)
     var results: [RuleResult] = []
     for row in selection.rows {
       let n = row.sequence
@@ -126,10 +131,10 @@ extension Selection {
         results.append(.filledWithNull(n))
         continue
       }
-      if !off.contains(.highestView) {
+      if !rulesOff.contains(.highestView) {
         results.append(.certificateChosen(n, of: view))
-        let lower: Set<View> = Set((proofs[n] ?? []).map(\.view).filter { $0 < view })
-        results += lower.sorted().map { .certificateSuperseded(n, of: $0, by: view) }
+        let lowerViews: Set<View> = Set((proofs[n] ?? []).map(\.view).filter { $0 < view })
+        results += lowerViews.sorted().map { .certificateSuperseded(n, of: $0, by: view) }
       }
     }
     return results

@@ -3,7 +3,7 @@ extension Replica {
   mutating func enter(_ newView: NewView, _ selection: Selection, _ effects: inout [Effect]) {
     let previous: View = view
     reset(entering: newView, &effects)
-    reportEntry(newView, selection, &effects)
+    reportViewEntered(newView, selection, &effects)
     if settings.usesMACs {
       startFromClaimedCheckpoint(of: selection, after: previous, &effects)
     } else {
@@ -15,7 +15,7 @@ extension Replica {
     // skips any outside its own watermarks (not in the paper).
     lastAssigned = max(selection.maxS, low)
     for prePrepare in newView.prePrepares
-    where prePrepare.view == view && admits(prePrepare.sequence) {
+    where prePrepare.view == view && isWithinWatermarks(prePrepare.sequence) {
       acceptReproposal(prePrepare, &effects)
     }
     // O has only digests. A replica that lacks a batch gets it from another replica.
@@ -32,7 +32,7 @@ extension Replica {
     let v: View = newView.view
     assert(v.epoch == view.epoch && satisfies(.newViewCurrent, canEnter(v)))
     // If the others have started this view without the replica, its timeout returns to T.
-    if isActive || view != v { timeoutsInVain = 0 } else { keepBackOff() }
+    if isActive || view != v { consecutiveTimeouts = 0 } else { keepBackOff() }
     leaveView(for: v, &effects)
     // The paper keeps old votes until a stable checkpoint; later VIEW-CHANGEs need only the certificates.
     log.discardVotes()
@@ -41,7 +41,7 @@ extension Replica {
     enteredView = v
     isActive = true
     isBehind = false
-    epochState.aheadOfWindow = 0
+    epochState.sendersAboveWindow = 0
   }
 
   /// If min-s is above its stable checkpoint, the replica takes that proof and discards its log up to min-s (§4.4).
@@ -50,7 +50,8 @@ extension Replica {
     guard n > low, let digest = received.digest else { return }
     // A Byzantine sender may have added invalid CHECKPOINTs to C.
     let proof: StableProof =
-      isOn(.stableProof) ? received.withoutPadding(by: members(at: n), for: id) : received
+      isOn(.stableProof)
+      ? received.keepingValidCheckpoints(from: members(at: n), for: id) : received
     let sources: [ReplicaID] = proof.checkpoints.map(\.replica)
     if lastExecuted >= n { verifyState(at: n, digest, from: sources, &effects) }
     moveWatermarks(proof, &effects)
@@ -64,7 +65,7 @@ extension Replica {
     log.addSlotIfMissing(n)
     log[at: n].accept(prePrepare, in: settings)
     if d == Batch.null.digest { log[at: n].add(.null) }
-    if !log[at: n].hasBatch, let held = heldBatch(with: d) { log[at: n].add(held) }
+    if !log[at: n].hasBatch, let batch = localBatch(with: d) { log[at: n].add(batch) }
     guard acceptsClockOfReproposal(at: n, &effects) else { return }
     // The batch has prepared before, so a backup votes even if it must still fetch it.
     if !isPrimary { sendPrepare(for: n, &effects) }
@@ -77,11 +78,11 @@ extension Replica {
   /// its timer.
   mutating func resumeRequests(_ effects: inout [Effect]) {
     for request in log.slots.flatMap({ $0.batch?.requests ?? [] }) { enqueue(request) }
-    let pending: [Request] = log.slots.filter { !isUsedUp($0.sequence) }.flatMap {
+    let orderedRequests: [Request] = log.slots.filter { !isSequenceConsumed($0.sequence) }.flatMap {
       $0.batch?.requests ?? []
     }
     for index in waiting.indices {
-      waiting[index].isAssigned = isPrimary && pending.contains(waiting[index].request)
+      waiting[index].isAssigned = isPrimary && orderedRequests.contains(waiting[index].request)
     }
     if !isPrimary { for entry in waiting { relay(entry.request, &effects) } }
     startTimerIfNeeded(&effects)

@@ -4,12 +4,13 @@ extension Replica {
   mutating func sendNewView(_ effects: inout [Effect]) {
     guard !isActive, isPrimary else { return }
     let received: [ViewChange] = viewChanges.filter { $0.view == view }
-    guard received.count >= needs.newView, let own = received.first(where: { $0.replica == id })
+    guard received.count >= needs.newView,
+      let ownViewChange = received.first(where: { $0.replica == id })
     else { return }
     if settings.usesMACs { return sendNewViewFromClaims(&effects) }
     // The chosen VIEW-CHANGEs form V, from which `Selection` computes O.
     let chosen: [ViewChange] =
-      [own] + received.filter { $0.replica != id }.prefix(needs.newView - 1)
+      [ownViewChange] + received.filter { $0.replica != id }.prefix(needs.newView - 1)
     multicastNewView(chosen, Selection(from: chosen, rulesOff: settings.rulesOff), &effects)
   }
 
@@ -34,13 +35,13 @@ extension Replica {
   mutating func receive(_ newView: NewView, _ effects: inout [Effect]) -> RuleResult {
     let (v, i) = (newView.view, newView.replica)
     // Another replica may forward the primary's own NEW-VIEW to it.
-    if i == id, newView == self.newView { return .oldNewView(v, own: view, isKnown: true) }
+    if i == id, newView == self.newView { return .oldNewView(v, ownView: view, isRedundant: true) }
     // The NEW-VIEW must come from the primary of v.
     guard v > View(0), i != id, satisfies(.newViewFromPrimary, i == settings.primary(of: v)) else {
       return .notFromNewPrimary(i, of: v)
     }
     guard satisfies(.newViewCurrent, canEnter(v)) else {
-      return .oldNewView(v, own: view, isKnown: v < enteredView || newView == self.newView)
+      return .oldNewView(v, ownView: view, isRedundant: v < enteredView || newView == self.newView)
     }
     if settings.usesMACs { return receiveWithClaims(newView, &effects) }
     // V has valid VIEW-CHANGEs for v from 2f + 1 different replicas.
@@ -79,7 +80,7 @@ extension Replica {
   {
     var selection: Selection = computed
     if isOff(.newViewComputed), !matches(newView, computed) {
-      selection.believed = newView.prePrepares
+      selection.unverifiedPrePrepares = newView.prePrepares
     }
     write(.durableNewView, .newView(newView), &effects)
     enter(newView, selection, &effects)

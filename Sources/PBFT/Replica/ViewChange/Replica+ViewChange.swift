@@ -21,7 +21,7 @@ extension Replica {
 
   /// Stops working in the current view; every move to another view of the epoch begins here.
   mutating func leaveView(for v: View, _ effects: inout [Effect]) {
-    if settings.hasOptimisations { abandonView(&effects) }
+    if settings.hasOptimisations { discardTentativeWork(&effects) }
     // Save the prepared certificates of the view that is ending.
     if satisfies(.active, isActive) { log.keepCertificates(in: settings) }
     view = v
@@ -39,10 +39,10 @@ extension Replica {
     return certificates
   }
 
-  mutating func multicast(_ own: ViewChange, _ effects: inout [Effect]) {
-    store(own)
-    write(.durableView, .viewChange(own), &effects)
-    effects.append(.broadcast(.viewChange(own)))
+  mutating func multicast(_ viewChange: ViewChange, _ effects: inout [Effect]) {
+    store(viewChange)
+    write(.durableView, .viewChange(viewChange), &effects)
+    effects.append(.broadcast(.viewChange(viewChange)))
   }
 
   /// ⟨VIEW-CHANGE, v, n, C, P, i⟩: replica i asks for view v (§4.4).
@@ -50,14 +50,15 @@ extension Replica {
     let (v, i) = (viewChange.view, viewChange.replica)
     assert(v.epoch == view.epoch)
     guard satisfies(.viewChangeCurrent, canEnter(v)) else {
-      return .oldViewChange(v, own: view, isKnown: v <= enteredView)
+      return .oldViewChange(v, ownView: view, isRedundant: v <= enteredView)
     }
     // Each replica counts once, for the highest view that it has asked for.
-    if isOn(.viewChangeOnce), let held = viewChanges.first(where: { $0.replica == i }),
-      held.view >= v
+    if isOn(.viewChangeOnce), let earlierViewChange = viewChanges.first(where: { $0.replica == i }),
+      earlierViewChange.view >= v
     {
       return .secondViewChange(
-        from: i, v, held: held.view, isKnown: held.view > v || held == viewChange)
+        from: i, v, loggedView: earlierViewChange.view,
+        isRedundant: earlierViewChange.view > v || earlierViewChange == viewChange)
     }
     // The checkpoint proof C and the prepared certificates P must be valid.
     if let result = rejection(of: viewChange) { return result }
@@ -81,10 +82,10 @@ extension Replica {
 
   /// If f + 1 other replicas ask for higher views, the replica joins the lowest of them (§4.5.2).
   private mutating func joinIfNeeded(_ effects: inout [Effect]) {
-    let higher: [View] = viewChanges.filter { $0.replica != id && $0.view > view }.map(\.view)
-    guard isOn(.join), let lowest = higher.min() else { return }
-    effects.report(.joining(lowest, own: view, have: higher.count, need: needs.join))
-    if higher.count >= needs.join { startViewChange(to: lowest, &effects) }
+    let higherViews: [View] = viewChanges.filter { $0.replica != id && $0.view > view }.map(\.view)
+    guard isOn(.join), let lowest = higherViews.min() else { return }
+    effects.report(.joining(lowest, ownView: view, have: higherViews.count, need: needs.join))
+    if higherViews.count >= needs.join { startViewChange(to: lowest, &effects) }
   }
 
   /// With 2f + 1 VIEW-CHANGEs, each replica starts its timer (§4.5.2), and the primary sends the NEW-VIEW (§4.4).

@@ -15,25 +15,25 @@ extension Replica {
   /// (§4.5.2).
   @inline(__always)
   var failedViews: Int {
-    if settings.restores(.backOffByViews) { return view.number - lastExecutionView.number }
-    return isActive ? timeoutsInVain : timeoutsDuringViewChange
+    if settings.usesLegacy(.backOffByViews) { return view.number - lastExecutionView.number }
+    return isActive ? consecutiveTimeouts : timeoutsDuringViewChange
   }
 
   private var timeoutsDuringViewChange: Int {
-    settings.restores(.noBackOffAfterJoining) ? timeoutsInVain : max(timeoutsInVain, 1)
+    settings.usesLegacy(.noBackOffAfterJoining) ? consecutiveTimeouts : max(consecutiveTimeouts, 1)
   }
 
   /// Carries the current back-off over to the next view that the replica enters or requests.
   mutating func keepBackOff() {
-    if !isActive { timeoutsInVain = timeoutsDuringViewChange }
+    if !isActive { consecutiveTimeouts = timeoutsDuringViewChange }
   }
 
   /// Starts the view-change timer for the oldest waiting request, unless it is already running or
   /// ``reasonNotToStartTimer`` applies (§4.4).
   mutating func startTimerIfNeeded(_ effects: inout [Effect]) {
     guard isActive, viewChangeTimer.isNil, reasonNotToStartTimer == nil else { return }
-    guard let oldest = isOff(.timerOnRequest) ? firstProposed : oldestExecutable else {
-      return startTimerOnChange(&effects)
+    guard let oldest = isOff(.timerOnRequest) ? firstProposedRequest : oldestExecutable else {
+      return startReconfigurationTimer(&effects)
     }
     startTimer(.request(oldest), .timerStarted(on: oldest, for: timeout), &effects)
   }
@@ -92,7 +92,7 @@ extension Replica {
       effects.report(.backOff(in: view.next, to: nextTimeout, isLonger: failedViews > 0))
     }
     keepBackOff()
-    timeoutsInVain += 1
+    consecutiveTimeouts += 1
     startViewChange(to: view.next, &effects)
   }
 }

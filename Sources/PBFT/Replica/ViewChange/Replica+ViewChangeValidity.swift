@@ -10,7 +10,7 @@ extension Replica {
     guard n >= .zero else { return .negativeCheckpoint(n) }
     // C has 2f + 1 valid CHECKPOINTs for n. The initial state needs no proof.
     if n > .zero, isOn(.stableProof) {
-      let (have, need) = (validCheckpoints(in: stable), needs(at: n).stable)
+      let (have, need) = (validCheckpoints(in: stable), thresholds(at: n).stable)
       guard have >= need, stable.digest != nil else {
         return .invalidCheckpointProof(n, have: have, need: need)
       }
@@ -30,7 +30,7 @@ extension Replica {
   }
 
   func isInWindow(_ n: SequenceNumber, above low: SequenceNumber) -> Bool {
-    settings.isWindowOpen || n.number - low.number <= settings.logSize
+    settings.ignoresHighWatermark || n.number - low.number <= settings.logSize
   }
 
   private func validCheckpoints(in proof: StableProof) -> Int {
@@ -39,7 +39,7 @@ extension Replica {
       $0.isAuthentic(for: id) && $0.sequence == proof.sequence && $0.digest == proof.digest
         && $0.isVote(of: members) && $0.epoch <= view.epoch
     }
-    return countDifferent(valid.map(\.replica))
+    return countDistinct(valid.map(\.replica))
   }
 
   /// A certificate has a PRE-PREPARE of an earlier view, signed by its primary, and 2f valid PREPAREs.
@@ -63,10 +63,10 @@ extension Replica {
         && $0.view == proof.view && $0.sequence == proof.sequence
         && satisfies(.voteForOtherDigest, $0.digest == proof.digest)
     }
-    return countDifferent(valid.map(\.replica))
+    return countDistinct(valid.map(\.replica))
   }
 
-  private func countDifferent(_ senders: [ReplicaID]) -> Int {
+  private func countDistinct(_ senders: [ReplicaID]) -> Int {
     isOn(.oneVote) ? ReplicaSet(senders).count : senders.count
   }
 }

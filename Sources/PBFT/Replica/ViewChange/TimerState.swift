@@ -49,14 +49,14 @@ extension Replica {
     guard isActive else {
       // The wait for the NEW-VIEW starts with 2f + 1 VIEW-CHANGEs for this view or higher ones (§4.5.2).
       let have = viewChanges.count { [view] in $0.view >= view }
-      let need = settings.need(.quorum)
-      return have >= need.now || isOff(.newViewTimer)
+      let need = settings.voteRequirement(for: .quorum)
+      return have >= need.effectiveCount || isOff(.newViewTimer)
         ? nil : .fewViewChanges(have: have, need: need)
     }
     // A backup's timer runs (§4.4). The primary's runs only once f others have requested a higher
     // view (not in the paper): the remaining backups may have executed the request and never time
     // out.
-    if isPrimary, !isLeftByOthers { return .leads }
+    if isPrimary, !othersRequestHigherView { return .leads }
     // A delay caused by this replica's own state transfer is not the primary's fault (not in the
     // paper).
     if !transfer.isNil { return .transfers }
@@ -64,12 +64,12 @@ extension Replica {
     // The timer runs while a request that the replica has received waits to execute (§4.4).
     if waiting.isEmpty { return .nothingWaits }
     if settings.outstanding > 1, oldestExecutable.isNil { return .earlierRequestMissing }
-    return isOff(.timerOnRequest) && firstProposed == nil ? .nothingProposed : nil
+    return isOff(.timerOnRequest) && firstProposedRequest == nil ? .nothingProposed : nil
   }
 
   /// Whether at least f other replicas have requested a higher view.
   @inline(__always)
-  private var isLeftByOthers: Bool {
+  private var othersRequestHigherView: Bool {
     viewChanges.count { [id, view] in $0.replica != id && $0.view > view }
       >= settings.members.cluster.faultsTolerated
   }

@@ -18,16 +18,16 @@ struct ReplayAdapter: Sendable {
   func stepMap(of branch: Int, in history: History) -> StepMap {
     if extraSteps.isEmpty { return StepMap(extra: []) }
     return StepMap(
-      extra: history.line(of: branch).flatMap { stretch in
-        extraSteps[history.branches[stretch.branch].id, default: []].filter {
-          $0.lowerBound <= stretch.last
+      extra: history.path(of: branch).flatMap { segment in
+        extraSteps[history.branches[segment.branch].id, default: []].filter {
+          $0.lowerBound <= segment.last
         }
       })
   }
 
   mutating func start(_ command: Command, in history: inout History) -> ResumableOperation {
     markOrigin(in: history)
-    guard case .run = command, history.endOfWait(command) == nil else {
+    guard case .run = command, history.endOfIdleRun(command) == nil else {
       return ResumableOperation(again: command)
     }
     // This `run` started a branch in the saved session, but here it would only follow the parent
@@ -66,16 +66,16 @@ struct ReplayAdapter: Sendable {
 
   /// Skips a rejected line, or throws its error if a change in the engine cannot explain it.
   mutating func recover(
-    from refusal: CommandError, _ line: Session.Line, in history: inout History
+    from rejection: CommandError, _ line: Session.Line, in history: inout History
   ) throws(CommandError) {
-    var reason: String = refusal.reason
+    var reason: String = rejection.reason
     switch line.entry {
     case .command(let command): try history.skip(command)
     case .time(.forward(let count)) where count <= SessionWriter.interval:
       reason = "the replay has only \(history.step - origin.step) of these events"
       while history.step < origin.step + count { try history.skip(.step) }
     case .time(.breakAt), .time(.breakOff), .time(.watch), .time(.watchOff): break
-    default: throw refusal
+    default: throw rejection
     }
     skipped.append(ReplayReport.SkippedCommand(line: line, reason: reason))
   }

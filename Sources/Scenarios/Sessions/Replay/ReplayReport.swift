@@ -13,10 +13,10 @@ package struct ReplayReport: Sendable {
     package let steps: ClosedRange<Int>
 
     var text: String {
-      let place: String =
+      let location: String =
         steps.count == 1
         ? "step \(steps.lowerBound)" : "a step between \(steps.lowerBound) and \(steps.upperBound)"
-      return "branch \(branch) differs from the saved run, starting at \(place)"
+      return "branch \(branch) differs from the saved run, starting at \(location)"
     }
   }
 
@@ -85,10 +85,11 @@ extension Session {
       return
         "either the engine has changed or the file was edited; session format 1 does not record which"
     }
-    let file: String =
+    let fileStatus: String =
       damage(isPartial: isPartial)
       ?? (checksum.isIntact ? "the file is intact" : "the file was not read as far as its checksum")
     return engine == engineRevision
-      ? file : "the engine has changed from revision \(engine) to \(engineRevision), and \(file)"
+      ? fileStatus
+      : "the engine has changed from revision \(engine) to \(engineRevision), and \(fileStatus)"
   }
 }

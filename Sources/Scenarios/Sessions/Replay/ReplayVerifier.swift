@@ -24,9 +24,9 @@ struct ReplayVerifier: Sendable {
       matchedSteps[id] = history.step
       return nil
     }
-    for stretch in history.line(of: history.branch) {
-      guard let index = differenceIndices[history.branches[stretch.branch].id] else { continue }
-      if differences[index].steps.upperBound <= stretch.last { return differences[index] }
+    for segment in history.path(of: history.branch) {
+      guard let index = differenceIndices[history.branches[segment.branch].id] else { continue }
+      if differences[index].steps.upperBound <= segment.last { return differences[index] }
     }
     differenceIndices[id] = differences.count
     differences.append(
@@ -50,7 +50,7 @@ struct ReplayVerifier: Sendable {
         sawFirstRelease = true
         return nil
       }
-      let matched: [Int] = history.line(of: history.branch).map {
+      let matched: [Int] = history.path(of: history.branch).map {
         min(matchedSteps[history.branches[$0.branch].id] ?? 0, $0.last)
       }
       return min((matched.max() ?? 0) + 1, history.step)...history.step

@@ -71,7 +71,7 @@ struct SessionLoader: Sendable {
   ) throws(SessionProblem) -> SessionReplay.Plan {
     let problem: SessionProblem = SessionProblem(failure, in: replay, session, isPartial: isPartial)
     if case .refused = failure, replay.history.isFull { throw problem }
-    guard replay.plan.toleratesAfter == .max else { throw problem }
+    guard replay.plan.toleratesDifferencesAfterLine == .max else { throw problem }
     var pass: FailedPass = FailedPass(
       plan: replay.plan, verifier: replay.verifier, problem: problem, failure: failure)
     if let best, !fitsBetter(earlier: pass, than: best) { pass = best }
@@ -89,7 +89,7 @@ struct SessionLoader: Sendable {
     }
     return SessionReplay.Plan(
       release: pass.plan.release,
-      toleratesAfter: pass.verifier.lastMatch?.number ?? 0
+      toleratesDifferencesAfterLine: pass.verifier.lastMatch?.number ?? 0
     )
   }
 

@@ -10,7 +10,7 @@ struct SessionReplay: Sendable {
     var release: Release?
     /// The line number after which a difference from the saved run is reported but does not stop
     /// the replay.
-    var toleratesAfter: Int = .max
+    var toleratesDifferencesAfterLine: Int = .max
 
     func apply(to settings: inout Settings) {
       guard let release else { return }
@@ -58,15 +58,15 @@ struct SessionReplay: Sendable {
   var line: Session.Line { lines[position - 1] }
 
   /// The stops of the scenario that were reached on a branch that still exists.
-  var reached: [ReachedStop] {
+  var reachedStops: [ReachedStop] {
     stops.compactMap { stop in
-      history.branches.firstIndex { $0.id == stop.place.branch }.map {
-        ReachedStop(stop.number, Moment(branch: $0, step: stop.place.step))
+      history.branches.firstIndex { $0.id == stop.cursor.branch }.map {
+        ReachedStop(stop.number, Moment(branch: $0, step: stop.cursor.step))
       }
     }
   }
 
-  private var isTolerant: Bool { line.number > plan.toleratesAfter }
+  private var isTolerant: Bool { line.number > plan.toleratesDifferencesAfterLine }
 
   /// Continues the present line or starts the next, for at most `steps` steps, and subtracts them.
   mutating func advance(for steps: inout Int) throws(Failure) {
@@ -98,7 +98,7 @@ struct SessionReplay: Sendable {
     case .reached(0): stops = []
     case .reached(let stop):
       guard stop <= stopCount else { throw .missingStop(stop) }
-      stops.append(SessionWriter.Stop(number: stop, place: SessionWriter.present(history)))
+      stops.append(SessionWriter.Stop(number: stop, cursor: SessionWriter.currentCursor(history)))
     case .skipped(let command):
       do throws(CommandError) { try history.skip(command) } catch { throw .refused(error) }
     case .command(let saved):

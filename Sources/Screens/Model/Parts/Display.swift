@@ -22,7 +22,7 @@ package struct Display: Sendable {
   var isRecorded: Bool = false
 
   /// A copy with only the settings that are kept when another scenario is opened.
-  var lasting: Display {
+  var persistentSettings: Display {
     Display(
       size: size, isPlainMode: isPlainMode, isLarge: isLarge, wantsDetails: wantsDetails,
       prefersDiagram: prefersDiagram)
@@ -30,21 +30,21 @@ package struct Display: Sendable {
 
   /// Whether the large display is in use, by the user's choice or because the normal one does not
   /// fit.
-  package var isBig: Bool { isLarge || hasOnlyLargeRoom }
+  package var isBig: Bool { isLarge || fitsOnlyLargeDisplay }
 
   var showsDetails: Bool { wantsDetails ?? (size.rows >= 44 && !isBig) }
 
   /// Whether any tab fits on the screen.
-  var hasRoom: Bool { fits(leastBigSize) }
-  var hasOnlyLargeRoom: Bool { hasRoom && !fits(leastSize) }
+  var meetsMinimumSize: Bool { fits(minimumBigModeSize) }
+  var fitsOnlyLargeDisplay: Bool { meetsMinimumSize && !fits(minimumScreenSize) }
 
   /// Whether the Cluster tab has space for the network or the diagram below the replica cards.
-  var hasRoomForPictures: Bool { size.columns >= 100 && size.rows >= 34 && !isBig && !isZoomed }
+  var fitsNetworkOrDiagram: Bool { size.columns >= 100 && size.rows >= 34 && !isBig && !isZoomed }
 
   /// Whether the network and the diagram fit side by side.
-  var hasRoomForBothPictures: Bool { hasRoomForPictures && size.columns >= 160 }
+  var fitsNetworkAndDiagram: Bool { fitsNetworkOrDiagram && size.columns >= 160 }
 
-  private func fits(_ least: Size) -> Bool {
-    size.columns >= least.columns && size.rows >= least.rows
+  private func fits(_ minimum: Size) -> Bool {
+    size.columns >= minimum.columns && size.rows >= minimum.rows
   }
 }

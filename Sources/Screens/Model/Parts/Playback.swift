@@ -4,20 +4,20 @@ internal import PBFT
 /// The state of playback, stepping and scrubbing through the history.
 package struct Playback: Sendable {
   /// The stable branch ID and the step at which the simulation was opened.
-  let opened: (branch: Int, step: Int)
+  let openedAt: (branch: Int, step: Int)
   /// The direction of playback; nil while paused.
   package internal(set) var direction: PlaybackDirection?
   /// The animation towards the next event; it keeps its progress while playback is paused.
-  var motion: Motion?
+  var motion: PlaybackAnimation?
   /// The short animation after a manual step.
   var stepAnimation: StepAnimation?
   /// The number of routine events that the last key press skipped.
-  var skipped: Int = 0
+  var skippedEventCount: Int = 0
   /// Whether the mouse button is held on the timeline bar.
   var isScrubbing: Bool = false
   var undoLog: UndoLog = UndoLog()
 
-  var skippedText: String { "\(pluralised(skipped, "routine event")) skipped" }
+  var skippedText: String { "\(pluralised(skippedEventCount, "routine event")) skipped" }
 }
 
 /// The direction in which the simulation plays by itself.
@@ -47,7 +47,7 @@ package enum Speed: Int, Hashable, Sendable, CaseIterable {
   var stepsPerTick: Int { self == .fastest ? 10 : 1 }
 
   /// The label shown on the screen, as a multiple of the normal speed.
-  var word: String {
+  var label: String {
     switch self {
     case .slowest: "x1/5"
     case .slow: "x1/2"
@@ -62,7 +62,7 @@ package enum Speed: Int, Hashable, Sendable, CaseIterable {
   var previous: Speed? { Speed(rawValue: rawValue - 1) }
 
   /// A description of the speed for the user.
-  var meaning: String {
+  var explanation: String {
     switch self {
     case .slowest: "one event every 1.5 s, with time to explain each"
     case .slow: "one event every 0.7 s"

@@ -10,7 +10,7 @@ package struct WorkQueue: Sendable {
   /// The pasted lines being executed; nil once all are done.
   var pasted: PastedLines?
   /// The number of steps since the work began.
-  var effort: Int = 0
+  var completedSteps: Int = 0
   @CopyOnWrite var work: PendingWork?
   /// The `search` or `needed` command in progress.
   var search: SearchWork?

@@ -6,25 +6,25 @@ internal import Simulation
 /// A key or click action specific to the Cluster tab.
 enum ClusterAction: TabAction {
   /// Swaps the network and the diagram below the cards.
-  case swapPicture
+  case swapNetworkAndDiagram
   /// A click on the line of a replica's log that describes the message with this ID.
   case logLine(ReplicaID, message: Int)
 
   func perform(on tab: inout ClusterTab, _ context: inout ActionContext) {
     switch self {
-    case .swapPicture
-    where context.display.hasRoomForPictures && !context.display.hasRoomForBothPictures:
+    case .swapNetworkAndDiagram
+    where context.display.fitsNetworkOrDiagram && !context.display.fitsNetworkAndDiagram:
       context.display.prefersDiagram.toggle()
-    case .swapPicture:
+    case .swapNetworkAndDiagram:
       context.refuse(
-        context.display.hasRoomForPictures
+        context.display.fitsNetworkOrDiagram
           ? "the network and the diagram are both shown already"
           : "the screen is too small to add a picture; N shows the network, D shows the diagram")
-    case .logLine(context.cursor.replica, let number) where context.cursor.focus == .replicas:
-      context.request(.action(.inspect(number)))
-    case .logLine(let id, let number):
+    case .logLine(context.cursor.replica, let messageID) where context.cursor.focus == .replicas:
+      context.request(.action(.inspect(messageID)))
+    case .logLine(let id, let messageID):
       context.cursor.select(id)
-      context.notice = Notice("\(id) selected; click again to open message #\(number)")
+      context.notice = Notice("\(id) selected; click again to open message #\(messageID)")
     }
   }
 }
@@ -35,12 +35,12 @@ extension ClusterDrawing {
     let row: Int = position.y - card.sequences.y
     if card.sequences.contains(position), row < card.lines.count, let n = card.lines[row].sequence {
       guard position.x > card.sequences.x + "\(n.number)".columns, world.supports(.inspection),
-        world.askedNumbers(at: card.id).contains(n.number)
+        world.queryableSequences(at: card.id).contains(n.number)
       else { return .sequence(n, at: card.id) }
       return .why(card.id, WhyCell(n, at: card.id, in: world))
     }
     guard card.log.contains(position),
-      let id = seenOfLog(of: .replica(card.id), card.log).lines.dropFirst(position.y - card.log.y)
+      let id = visibleLog(of: .replica(card.id), card.log).lines.dropFirst(position.y - card.log.y)
         .first?.message
     else { return .replica(card.id) }
     return .action(.onTab(ClusterAction.logLine(card.id, message: id)))
@@ -51,7 +51,7 @@ extension ClusterDrawing {
 struct LogScroll: Hashable {
   let replica: ReplicaID
   /// The number of newest lines that are scrolled out of view at the bottom.
-  let lines: Int
+  let offset: Int
   /// The stable ID of the branch on which the log was scrolled.
   let branch: Int
   let step: Int
@@ -70,11 +70,13 @@ extension ClusterTab {
       context.refuse("large panes have no log; - returns to the normal size")
     } else if display.isZoomed {
       scrollLog(
-        of: replica, drawing.zoomLayout(layout.rest.inset(by: 1), replica).log, by: distance,
+        of: replica, drawing.zoomLayout(layout.tabContent.inset(by: 1), replica).log, by: distance,
         &context)
-    } else if let card = drawing.cards(in: drawing.clusterLayout(layout.rest).cards).first(where: {
-      $0.region.contains(position)
-    }) {
+    } else if let card = drawing.cards(in: drawing.clusterLayout(layout.tabContent).cards).first(
+      where: {
+        $0.region.contains(position)
+      })
+    {
       scrollLog(of: card.id, card.log, by: distance, &context)
     } else {
       context.refuse("there is no log to scroll here; L shows the full history in the Ladder tab")
@@ -87,21 +89,22 @@ extension ClusterTab {
   ) {
     let drawing: ClusterDrawing = ClusterDrawing(scene: context.scene, logScroll: logScroll)
     let count = drawing.logLines(of: .replica(id), width: region.columns, atMost: .max).count
-    let most = max(count - region.rows, 0)
-    let target = drawing.seenOfLog(of: .replica(id), region).first - distance
-    if target < 0 {
+    let maxOffset = max(count - region.rows, 0)
+    let newOffset = drawing.visibleLog(of: .replica(id), region).first - distance
+    if newOffset < 0 {
       context.refuse("this is the newest line in the log of \(id)")
-    } else if target > most {
+    } else if newOffset > maxOffset {
       context.refuse(
-        most == 0
+        maxOffset == 0
           ? "all recent events at \(id) are already on the screen"
           : "this log has only recent events at \(id); L shows the full history in the Ladder tab")
     } else {
       logScroll =
-        target == 0
+        newOffset == 0
         ? nil
         : LogScroll(
-          replica: id, lines: target, branch: context.history.branches[context.history.branch].id,
+          replica: id, offset: newOffset,
+          branch: context.history.branches[context.history.branch].id,
           step: context.history.step)
     }
   }

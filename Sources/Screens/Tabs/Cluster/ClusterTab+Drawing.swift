@@ -12,17 +12,17 @@ struct ClusterLayout {
   let cards: [Region]
   let clients: Region
   /// The region for the network, the diagram, or both.
-  let pictures: Region
+  let figures: Region
 
-  init(_ region: Region, count: Int, hasPictures: Bool) {
-    let perRow: Int = max(region.columns / (count <= 5 ? ReplicaCard.leastSize.columns : 20), 1)
+  init(_ region: Region, count: Int, hasFigures: Bool) {
+    let perRow: Int = max(region.columns / (count <= 5 ? ReplicaCard.minimumSize.columns : 20), 1)
     let cardRows: Int = (count + perRow - 1) / perRow
-    let hasCards: Bool = cardRows * ReplicaCard.leastSize.rows < region.rows
-    let wanted: Int =
+    let hasCards: Bool = cardRows * ReplicaCard.minimumSize.rows < region.rows
+    let preferredRows: Int =
       hasCards ? max(cardRows * 12, min(max(region.rows / 2, 15), region.rows - 13)) : count + 1
     let (top, bottom): (Region, Region) = region.split(
-      top: hasPictures && region.rows - wanted > 10 ? wanted + 1 : .max)
-    pictures = bottom
+      top: hasFigures && region.rows - preferredRows > 10 ? preferredRows + 1 : .max)
+    figures = bottom
     // Omit the clients' row if that lets every replica have a whole row.
     (clients, replicas) = top.split(bottom: !hasCards && top.rows == count + 1 ? 0 : 1)
     cards =
@@ -40,33 +40,34 @@ struct ClusterDrawing: Drawing {
   var logScroll: LogScroll?
 
   func clusterLayout(_ region: Region) -> ClusterLayout {
-    ClusterLayout(region, count: scene.machineCount, hasPictures: display.hasRoomForPictures)
+    ClusterLayout(region, count: scene.machineCount, hasFigures: display.fitsNetworkOrDiagram)
   }
 
   func parts(_ bodyLayout: BodyLayout) -> [ScreenPart] {
     if display.isBig, !(display.isZoomed && scene.cursor.focus == .messages) {
-      return bigParts(bodyLayout.rest) + InFlightDrawing(scene: scene).parts(bodyLayout)
+      return largeDisplayParts(bodyLayout.tabContent)
+        + InFlightDrawing(scene: scene).parts(bodyLayout)
     }
-    if display.isZoomed { return zoomParts(bodyLayout.rest) }
-    let places: ClusterLayout = clusterLayout(bodyLayout.rest)
+    if display.isZoomed { return zoomParts(bodyLayout.tabContent) }
+    let layout: ClusterLayout = clusterLayout(bodyLayout.tabContent)
     let replicas: [ScreenPart] =
-      places.cards.isEmpty
-      ? replicaRowParts(places.replicas, scene.discussedSequence)
-      : cards(in: places.cards).map { card in
+      layout.cards.isEmpty
+      ? replicaRowParts(layout.replicas, scene.focusedSequence)
+      : cards(in: layout.cards).map { card in
         ScreenPart("\(card.id)", card.region, click: { target(at: $0, in: card) }) {
           draw(&$0, card)
         }
       }
     return replicas + [
-      ScreenPart("clients", places.clients) { drawClients(&$0, places.clients) }
+      ScreenPart("clients", layout.clients) { drawClients(&$0, layout.clients) }
     ]
-      + pictureParts(places.pictures) + InFlightDrawing(scene: scene).parts(bodyLayout)
+      + figureParts(layout.figures) + InFlightDrawing(scene: scene).parts(bodyLayout)
   }
 
-  private func pictureParts(_ region: Region) -> [ScreenPart] {
+  private func figureParts(_ region: Region) -> [ScreenPart] {
     guard region.rows > 0 else { return [] }
     let (network, diagram) = (NetworkDrawing(scene: scene), DiagramDrawing(scene: scene))
-    guard display.hasRoomForBothPictures else {
+    guard display.fitsNetworkAndDiagram else {
       return [
         display.prefersDiagram
           ? diagram.part("diagram", region) : network.part("network", region)
@@ -103,11 +104,12 @@ extension ClusterDrawing {
       let cells: [Span] = world.machines.map {
         world.isCrashed($0) ? Span(cell($0).text, Style(.frame)) : cell($0)
       }
-      return Table.Column(heading: heading, cells: cells, spare: spare)
+      return Table.Column(heading: heading, cells: cells, dropPriority: spare)
     }
     let progress: [SequenceProgress] = world.machines.map { world.progress(of: n, at: $0) }
-    let sent: [String] = world.machines.map {
-      scene.equivocation(at: n, by: $0).map { scene.letter($0.digest) }.joined(separator: " and ")
+    let equivocatedLabels: [String] = world.machines.map {
+      scene.equivocation(at: n, by: $0).map { scene.requestLabel($0.digest) }.joined(
+        separator: " and ")
     }
     let isWide: Bool = width >= 56
     return Table(
@@ -117,12 +119,13 @@ extension ClusterDrawing {
           cells: world.machines.map { scene.nameLabel($0, width: isWide ? 17 : 5) }),
         column("", spare: 3) { scene.viewLabel($0, width: 10) },
         column("") {
-          sent[$0.index].isEmpty ? scene.badge(progress[$0.index], padded: width >= 30) : ""
+          equivocatedLabels[$0.index].isEmpty
+            ? scene.badge(progress[$0.index], padded: width >= 30) : ""
         },
         column("seq \(n.number)", spare: 1) {
-          sent[$0.index].isEmpty
+          equivocatedLabels[$0.index].isEmpty
             ? scene.phaseLabel(progress[$0.index], width: isWide ? 16 : 12)
-            : Span("sent " + sent[$0.index], .fault)
+            : Span("sent " + equivocatedLabels[$0.index], .fault)
         },
         column("votes", spare: 2) { scene.quorumLabel(n, at: $0, width: isWide ? 18 : 5) },
         column("timer", spare: 4) { scene.timerBar($0, width: 10) },
@@ -133,7 +136,7 @@ extension ClusterDrawing {
         column("links", spare: 5) { id in
           scene.partitionSide(of: id) == nil
             ? scene.linkLabel(id, width: 14).first ?? ""
-            : Span(scene.ownTimeout(of: id) ?? "", Style(.notice, .bold))
+            : Span(scene.customTimeoutText(of: id) ?? "", Style(.notice, .bold))
         },
       ], width: width)
   }
@@ -149,8 +152,8 @@ extension ClusterDrawing {
       world.clients.filter { $0.outstanding != nil }
       + world.clients.filter { $0.outstanding == nil && $0.accepted != nil }
     func line(_ count: Int, isLong: Bool) -> [Span] {
-      let shown: [Client] = active.prefix(count).sorted { $0.id < $1.id }
-      return shown.map {
+      let visibleClients: [Client] = active.prefix(count).sorted { $0.id < $1.id }
+      return visibleClients.map {
         [Span("\($0.id) ", Style(.client, .bold))] + clientState($0, isLong: isLong)
       }.joined(separator: ["   "])
         + (count < active.count ? [Span("   +\(active.count - count) more", .quiet)] : [])
@@ -161,18 +164,18 @@ extension ClusterDrawing {
         + (0...active.count).reversed().map { line($0, isLong: false) })
     scene.put(&buffer, [clients], in: row)
     guard !scene.inFlight.isEmpty else { return }
-    let all: [Message.Kind] = scene.inFlight.map(\.message.kind)
-    let kinds: [[Span]] = all.uniqued().map { kind in
-      [Span("\(all.count { $0 == kind }) \(kind.rawValue)", Style(Role(kind)))]
+    let inFlightKinds: [Message.Kind] = scene.inFlight.map(\.message.kind)
+    let kindCounts: [[Span]] = inFlightKinds.uniqued().map { kind in
+      [Span("\(inFlightKinds.count { $0 == kind }) \(kind.rawValue)", Style(Role(kind)))]
     }
-    let end: [Span] = [Span(" in flight", .quiet)]
+    let suffix: [Span] = [Span(" in flight", .quiet)]
     buffer.put(
       fitting(
         row.columns - clients.columns - 3,
         [
-          kinds.joined(separator: [", "]) + end,
-          [Span("\(scene.inFlight.count) messages", .quiet)] + end,
-          [Span("\(scene.inFlight.count)", .quiet)] + end, [],
+          kindCounts.joined(separator: [", "]) + suffix,
+          [Span("\(scene.inFlight.count) messages", .quiet)] + suffix,
+          [Span("\(scene.inFlight.count)", .quiet)] + suffix, [],
         ]),
       endingAt: row.endX, y: row.y)
   }

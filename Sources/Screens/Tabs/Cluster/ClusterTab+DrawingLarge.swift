@@ -9,29 +9,29 @@ internal import Simulation
 extension ClusterDrawing {
   /// The smallest large card: a border around three lines that are as wide as the longest phase
   /// name.
-  private static let leastBigCard: Size = Size(columns: 16, rows: 5)
+  private static let minimumLargeCardSize: Size = Size(columns: 16, rows: 5)
 
-  func bigParts(_ region: Region) -> [ScreenPart] {
+  func largeDisplayParts(_ region: Region) -> [ScreenPart] {
     let n: SequenceNumber = scene.bigSequence
     let (heading, body): (Region, Region) = region.split(top: 1)
     let ids: [ReplicaID] = display.isZoomed ? [scene.replica] : world.machines
     func rowCount(_ columns: Int) -> Int {
-      let perRow: Int = max(columns / Self.leastBigCard.columns, 1)
+      let perRow: Int = max(columns / Self.minimumLargeCardSize.columns, 1)
       return (ids.count + perRow - 1) / perRow
     }
     let rows: Int = rowCount(body.columns)
     let view: View = scene.prevailingView
-    guard rows * Self.leastBigCard.rows <= body.rows else {
+    guard rows * Self.minimumLargeCardSize.rows <= body.rows else {
       let (panel, table): (Region, Region) = region.split(
         left: region.columns >= 80 ? scene.viewPanelWidths(view)[1] : 0)
       return [scene.viewPanel(view, panel)] + replicaRowParts(table, n)
     }
     // The view number takes only columns that the cards can spare.
-    let (panel, rest): (Region, Region) = body.split(
+    let (panel, cardArea): (Region, Region) = body.split(
       left: scene.viewPanelWidths(view).first { rowCount(body.columns - $0) == rows } ?? 0)
-    let cards: [Region] = rest.rows(rows).flatMap { $0.columns((ids.count + rows - 1) / rows) }
+    let cards: [Region] = cardArea.rows(rows).flatMap { $0.columns((ids.count + rows - 1) / rows) }
     // All cards use the smallest card's content size, so that they are easy to compare.
-    let room: Size = cards[cards.count - 1].inset(by: 1).size
+    let contentSize: Size = cards[cards.count - 1].inset(by: 1).size
     return [
       scene.viewPanel(view, panel),
       ScreenPart("number", heading) {
@@ -40,9 +40,10 @@ extension ClusterDrawing {
     ]
       + zip(ids, cards).map { id, card in
         ScreenPart("\(id)", card, click: { _ in .replica(id) }) { buffer in
-          scene.drawReplicaFrame(&buffer, card, id, foot: scene.linkLabel(id, width: room.columns))
-          {
-            drawBigCard(&$0, $1.centred(room), id, n)
+          scene.drawReplicaFrame(
+            &buffer, card, id, foot: scene.linkLabel(id, width: contentSize.columns)
+          ) {
+            drawBigCard(&$0, $1.centred(contentSize), id, n)
           }
         }
       }
@@ -52,17 +53,18 @@ extension ClusterDrawing {
   private func bigHeading(_ n: SequenceNumber, width: Int) -> [Span] {
     let digests: [Digest] = world.machines.flatMap { id -> [Digest] in
       let progress: SequenceProgress = world.progress(of: n, at: id)
-      let held: [Digest] = progress.remark == .withheld ? [] : [progress.digest].compactMap { $0 }
-      return scene.equivocation(at: n, by: id).map(\.digest) + held
+      let loggedDigests: [Digest] =
+        progress.remark == .withheld ? [] : [progress.digest].compactMap { $0 }
+      return scene.equivocation(at: n, by: id).map(\.digest) + loggedDigests
     }.uniqued()
     let batches: [Batch] = world.pbftReplicas.compactMap { world.slotSummary(of: n, at: $0).batch }
-    let start: [Span] = [
+    let prefix: [Span] = [
       Span(" seq \(n.number)", Style(.focus)), Span(digests.count > 1 ? "  CONFLICT" : "", .fault),
     ]
     return fitting(
       width,
       [true, false].map { isLong in
-        start
+        prefix
           + digests.flatMap { digest -> [Span] in
             let requests: [Request] =
               isLong ? batches.first { $0.digest == digest }?.requests ?? [] : []
@@ -83,22 +85,23 @@ extension ClusterDrawing {
     let view: [Span] = [scene.viewLabel(id, width: width)]
     let timer: Span = scene.timerBar(id, width: min(width, 22))
     // A running timer takes the place of the watermarks, unless there is a row for each.
-    let marks: [Span] =
+    let watermarksOrTimer: [Span] =
       timer.text.isEmpty ? scene.watermarkLine(id, width: min(width, 18)) : [timer]
     let status: [[Span]] =
       region.rows == 3 || region.rows == 3 + BlockLetters.height
       ? [
         fitting(
           width,
-          [12, 0].map { room in
+          [12, 0].map { watermarkWidth in
             [scene.viewLabel(id, width: 0), "  "]
               + (timer.text.isEmpty
-                ? scene.watermarkLine(id, width: room)
+                ? scene.watermarkLine(id, width: watermarkWidth)
                 : [scene.timerBar(id, width: width - scene.viewLabel(id, width: 0).columns - 2)])
           } + [view])
       ]
       : region.rows > 4 + BlockLetters.height
-        ? [view, scene.watermarkLine(id, width: min(width, 18)), [timer]] : [view, marks]
+        ? [view, scene.watermarkLine(id, width: min(width, 18)), [timer]]
+        : [view, watermarksOrTimer]
     let (top, below): (Region, Region) = region.split(top: status.count)
     let (bottom, middle): (Region, Region) = below.split(bottom: 2)
     for (lines, area) in [
@@ -113,16 +116,18 @@ extension ClusterDrawing {
       }
     }
     let progress: SequenceProgress = world.progress(of: n, at: id)
-    let sent: [Digest] = scene.equivocation(at: n, by: id).map(\.digest)
-    let (stages, letters): (Region, Region) = middle.split(
+    let equivocatedDigests: [Digest] = scene.equivocation(at: n, by: id).map(\.digest)
+    let (phaseBarArea, labelArea): (Region, Region) = middle.split(
       bottom: middle.rows > BlockLetters.height + 1 ? 2 : 0)
-    if sent.isEmpty, progress.remark != .withheld { drawStages(&buffer, stages.row(1), progress) }
+    if equivocatedDigests.isEmpty, progress.remark != .withheld {
+      drawPhaseBar(&buffer, phaseBarArea.row(1), progress)
+    }
     let digests: [Digest?] =
-      sent.isEmpty || world.isCrashed(id)
-      ? [progress.remark == .withheld ? nil : progress.digest] : sent
-    for (digest, area) in zip(digests, letters.columns(digests.count)) {
+      equivocatedDigests.isEmpty || world.isCrashed(id)
+      ? [progress.remark == .withheld ? nil : progress.digest] : equivocatedDigests
+    for (digest, area) in zip(digests, labelArea.columns(digests.count)) {
       let name: BlockLetters = BlockLetters(
-        world.isCrashed(id) ? "✗" : digest.map(scene.sign)?.uppercased() ?? "-")
+        world.isCrashed(id) ? "✗" : digest.map(scene.shortRequestLabel)?.uppercased() ?? "-")
       guard let scale = BlockLetters.scale(in: area.size, width: max(name.width, 5) + 1) else {
         continue
       }
@@ -133,13 +138,14 @@ extension ClusterDrawing {
   }
 
   /// Draws one block per protocol phase, filled up to the phase that the replica has reached.
-  private func drawStages(_ buffer: inout CellBuffer, _ row: Region, _ progress: SequenceProgress) {
+  private func drawPhaseBar(_ buffer: inout CellBuffer, _ row: Region, _ progress: SequenceProgress)
+  {
     let phases: [Milestone] = Milestone.all(in: settings.protocol)
-    let reached: Int = progress.phase.flatMap(phases.firstIndex) ?? -1
+    let reachedIndex: Int = progress.phase.flatMap(phases.firstIndex) ?? -1
     for (index, block) in row.inset(horizontally: 1).columns(phases.count, gap: 1).enumerated() {
       buffer.fill(
         block,
-        with: index <= reached
+        with: index <= reachedIndex
           ? Cell(glyphs.full, scene.phaseLabel(progress).style) : Cell(glyphs.shade, Style(.frame)))
     }
   }

@@ -9,18 +9,21 @@ internal import Simulation
 extension ClusterDrawing {
   func drawLog(_ buffer: inout CellBuffer, _ region: Region, of node: Principal) {
     guard region.rows > 0 else { return }
-    let (first, lines, count) = seenOfLog(of: node, region)
+    let (scrollOffset, lines, count) = visibleLog(of: node, region)
     for (row, line) in lines.enumerated() {
       let y = region.y + row
       buffer.put(
         line.spans, at: Position(x: region.x, y: y),
-        maxWidth: region.columns - (line.end == nil ? 0 : 2), ellipsis: glyphs.ellipsis)
-      if let end = line.end { buffer.put([end], endingAt: region.endX, y: y) }
+        maxWidth: region.columns - (line.verdictMark == nil ? 0 : 2), ellipsis: glyphs.ellipsis)
+      if let verdictMark = line.verdictMark {
+        buffer.put([verdictMark], endingAt: region.endX, y: y)
+      }
     }
     // Show scroll indicators only in a scrolled log; an unscrolled one is expected to have older
     // lines above.
-    if first > 0 {
-      scene.drawMore(&buffer, region, from: max(count - first - region.rows, 0), of: count)
+    if scrollOffset > 0 {
+      scene.drawScrollArrows(
+        &buffer, region, from: max(count - scrollOffset - region.rows, 0), of: count)
     }
   }
 
@@ -28,7 +31,7 @@ extension ClusterDrawing {
   struct LogLine {
     let spans: [Span]
     /// The symbol for a received message's verdict, drawn at the right edge.
-    var end: Span?
+    var verdictMark: Span?
     /// The ID of the message that the line describes, if any.
     let message: Int?
   }
@@ -37,44 +40,48 @@ extension ClusterDrawing {
   ///
   /// `first` is the number of newer lines scrolled out of view, `lines` are the visible lines from
   /// the top, and `count` is the number of lines looked up.
-  func seenOfLog(
+  func visibleLog(
     of node: Principal, _ region: Region
   ) -> (first: Int, lines: [LogLine], count: Int) {
-    let wanted = logScroll.map { .replica($0.replica) == node ? $0.lines : 0 } ?? 0
-    let all = logLines(of: node, width: region.columns, atMost: wanted + region.rows + 1)
-    let first = min(wanted, max(all.count - region.rows, 0))
-    return (first, all.dropFirst(first).prefix(region.rows).reversed(), all.count)
+    let requestedOffset = logScroll.map { .replica($0.replica) == node ? $0.offset : 0 } ?? 0
+    let recentLines = logLines(
+      of: node, width: region.columns, atMost: requestedOffset + region.rows + 1)
+    let scrollOffset = min(requestedOffset, max(recentLines.count - region.rows, 0))
+    return (
+      scrollOffset, recentLines.dropFirst(scrollOffset).prefix(region.rows).reversed(),
+      recentLines.count
+    )
   }
 
   /// Returns the latest lines of a node's log, newest first.
   func logLines(of node: Principal, width: Int, atMost count: Int) -> [LogLine] {
     let lines = logEntries(of: node, atMost: count).flatMap { entry -> [LogLine] in
-      let told = LogLine(
+      let eventLine = LogLine(
         spans: line(entry, width: width),
-        end: display.isZoomed ? entry.ruleResult.map(scene.mark) : nil,
+        verdictMark: display.isZoomed ? entry.ruleResult.map(scene.mark) : nil,
         message: entry.id)
       // Add a line with the reason for a rejected message; when zoomed, for any message that was
       // not accepted.
-      guard let finding = entry.ruleResult,
-        finding.verdict == .refused || display.isZoomed && finding.verdict != .accepted
-      else { return [told] }
-      let style: Style = finding.verdict == .refused ? .fault : .quiet
+      guard let result = entry.ruleResult,
+        result.verdict == .refused || display.isZoomed && result.verdict != .accepted
+      else { return [eventLine] }
+      let style: Style = result.verdict == .refused ? .fault : .quiet
       // Show the reason rather than the rule's title, which states the requirement and not what was
       // wrong.
-      let why = Span(fitting(width, reasons(finding)), style)
-      return [LogLine(spans: [why], message: entry.id), told]
+      let reasonSpan = Span(fitting(width, reasons(result)), style)
+      return [LogLine(spans: [reasonSpan], message: entry.id), eventLine]
     }
     return Array(lines.prefix(count))
   }
 
   /// Returns wordings of the reason why a message was not accepted, longest first.
-  private func reasons(_ finding: RuleResult) -> [String] {
-    let words: [String] =
-      finding.verdict == .refused ? formatter.briefReasons(rejectedBy: finding.rule) : []
-    let rule: String = "rule \(finding.rule.name)"
+  private func reasons(_ result: RuleResult) -> [String] {
+    let briefReasons: [String] =
+      result.verdict == .refused ? formatter.briefReasons(rejectedBy: result.rule) : []
+    let rule: String = "rule \(result.rule.name)"
     let texts: [String] =
-      [formatter.reason(finding)] + words.prefix(1).map { "\($0) (\(rule))" } + words
-      + [rule, finding.verdict.label]
+      [formatter.reason(result)] + briefReasons.prefix(1).map { "\($0) (\(rule))" } + briefReasons
+      + [rule, result.verdict.label]
     return texts.map { "  " + $0 }
   }
 
@@ -82,21 +89,23 @@ extension ClusterDrawing {
   /// zoomed.
   private func line(_ entry: LogEntry, width: Int) -> [Span] {
     let stamp: [Span] =
-      display.isZoomed ? [Span(entry.time.rounded.right(4) + " ", .quiet)] : []
-    let times: String = entry.countText
-    let room: Int = width - stamp.columns - times.columns - (display.isZoomed ? 2 : 0)
-    if let fold = entry.fold, fold.count > 1 {
-      return stamp + [Span(fitting(room, fold.texts), .quiet)]
+      display.isZoomed ? [Span(entry.time.rounded.rightAligned(4) + " ", .quiet)] : []
+    let repeatSuffix: String = entry.countText
+    let availableWidth: Int =
+      width - stamp.columns - repeatSuffix.columns - (display.isZoomed ? 2 : 0)
+    if let statusGroup = entry.statusGroup, statusGroup.count > 1 {
+      return stamp + [Span(fitting(availableWidth, statusGroup.texts), .quiet)]
     }
     guard let message = entry.message else {
       let words: String =
-        fitting(room, [entry.word] + entry.shorterWords) + (entry.isTwin ? "'" : "") + times
+        fitting(availableWidth, [entry.text] + entry.shorterTexts) + (entry.isTwin ? "'" : "")
+        + repeatSuffix
       return stamp + [Span(words, entry.isNew ? entry.style.bold : .quiet)]
     }
     let style: Style =
       entry.ruleResult?.verdict == .refused
       ? .fault : entry.isNew ? scene.style(message).bold : .quiet
-    return stamp + [Span(description(message, entry, width: room) + times, style)]
+    return stamp + [Span(description(message, entry, width: availableWidth) + repeatSuffix, style)]
   }
 
   /// Describes a message as in `got PREPARE A seq 1 from R2`, shortened to fit but never
@@ -104,7 +113,7 @@ extension ClusterDrawing {
   private func description(_ message: Message, _ entry: LogEntry, width: Int) -> String {
     let isWide: Bool = width + entry.countText.columns >= 28
     let name: String = message.kind.rawValue + (entry.isTwin ? "'" : "")
-    let request: String = message.requestDigest.map { " " + scene.letter($0) } ?? ""
+    let request: String = message.requestDigest.map { " " + scene.requestLabel($0) } ?? ""
     var subjects: [String] = [request]
     if !message.qualifier.isEmpty { subjects = [message.qualifier, ""] }
     if message.kind.role(in: settings.protocol) == .elect, let view = message.view {
@@ -119,40 +128,42 @@ extension ClusterDrawing {
     // of repeats.
     if entry.count > 1, entry.peer != nil { subjects.append("") }
     // Only the primary sends a valid PRE-PREPARE, so a narrow log can omit the sender.
-    let isImplied: Bool =
+    let isSenderImplied: Bool =
       !isWide && message.kind == .prePrepare && entry.ruleResult?.verdict == .accepted
-    let peer: String = isImplied ? "" : entry.peer.map { " \($0)" } ?? ""
+    let peer: String = isSenderImplied ? "" : entry.peer.map { " \($0)" } ?? ""
     let (verb, arrow): (String, Unicode.Scalar) =
       switch (entry.ruleResult?.verdict, entry.ruleResult?.rule) {
       case (nil, _): ("sent", glyphs.sent)
       case (.refused, _): ("rejected", glyphs.refused)
       case (_, .voteForOtherDigest): (text(glyphs.differs), glyphs.differs)
-      default: ("got", glyphs.got)
+      default: ("got", glyphs.incoming)
       }
-    let way: String = peer.isEmpty ? "" : (entry.ruleResult == nil ? " to" : " from") + peer
-    let starts: [String] =
+    let peerPhrase: String = peer.isEmpty ? "" : (entry.ruleResult == nil ? " to" : " from") + peer
+    let prefixes: [String] =
       isWide ? [verb + " " + name] : [text(arrow) + " " + name, text(arrow) + name]
-    for end in isWide || subjects == [""] ? [way, peer, ""] : [peer, ""] {
+    for end in isWide || subjects == [""] ? [peerPhrase, peer, ""] : [peer, ""] {
       for subject in subjects {
-        for start in starts where start.columns + subject.columns + end.columns <= width {
+        for start in prefixes where start.columns + subject.columns + end.columns <= width {
           return start + subject + end
         }
       }
     }
-    return fitting(width, starts + [name])
+    return fitting(width, prefixes + [name])
   }
 
   private func logEntries(of node: Principal, atMost count: Int) -> [LogEntry] {
     var entries: [LogEntry] = []
-    let reach: Int = 2 * scene.machineCount
+    let maxRepeatDistance: Int = 2 * scene.machineCount
     func folded(isComplete: Bool) -> FoldedLog {
-      FoldedLog(entries, isComplete: isComplete, reach: reach, showsVerdicts: display.isZoomed)
+      FoldedLog(
+        entries, isComplete: isComplete, maxRepeatDistance: maxRepeatDistance,
+        showsVerdicts: display.isZoomed)
     }
     var nextCheck: Int = 0
     let answers = display.foldsStatus ? history.answersToStatus : []
-    var end: Int = history.recent.count
+    var end: Int = history.recentEvents.count
     while let index = history.recentEvent(at: node, before: end) {
-      let traceEvents = history.recent[index]
+      let traceEvents = history.recentEvents[index]
       end = index
       var sent: [Message] = []
       // A twin is a second instance of the replica. A step's sends come from the twin exactly if
@@ -173,15 +184,15 @@ extension ClusterDrawing {
           if case .ofTwin = traceEvent.kind { entry.isTwin = true }
           if case .send = traceEvent.kind { entry.isTwin = isByTwin }
           entry.isNew = scene.isNew(traceEvent)
-          if display.foldsStatus { entry.fold = StatusGroup(traceEvent, in: answers) }
-          if entry.fold != nil, !entry.isNew, !display.isZoomed { continue }
+          if display.foldsStatus { entry.statusGroup = StatusGroup(traceEvent, in: answers) }
+          if entry.statusGroup != nil, !entry.isNew, !display.isZoomed { continue }
           entries.append(entry)
         }
       }
-      guard entries.count - reach >= max(count, nextCheck) else { continue }
+      guard entries.count - maxRepeatDistance >= max(count, nextCheck) else { continue }
       guard display.foldsStatus else { break }
       let log: FoldedLog = folded(isComplete: false)
-      if log.settled >= count { return Array(log.entries.prefix(count)) }
+      if log.finalEntryCount >= count { return Array(log.entries.prefix(count)) }
       nextCheck = 2 * entries.count
     }
     return Array((display.foldsStatus ? folded(isComplete: true).entries : entries).prefix(count))
@@ -189,62 +200,62 @@ extension ClusterDrawing {
 
   private func entry(_ traceEvent: TraceEvent, at node: Principal) -> LogEntry? {
     let time = traceEvent.time
-    func word(_ text: String, _ style: Style) -> LogEntry {
-      LogEntry(time: time, word: text, style: style)
+    func textEntry(_ text: String, _ style: Style) -> LogEntry {
+      LogEntry(time: time, text: text, style: style)
     }
-    switch traceEvent.kind.ofEither {
+    switch traceEvent.kind.unwrappingTwin {
     case .send(let id, let message, node, let to, _):
       let isDirect: Bool = message.kind == .request || message.kind == .reply
       return LogEntry(id: id, time: time, message: message, peer: isDirect ? to : nil)
-    case .receive(let id, let message, let from, node, let finding):
-      return LogEntry(id: id, time: time, message: message, peer: from, ruleResult: finding)
+    case .receive(let id, let message, let from, node, let result):
+      return LogEntry(id: id, time: time, message: message, peer: from, ruleResult: result)
     case .observed(node, .executed(let n, _, let request, _, let skipped)):
-      return word(
+      return textEntry(
         "\(skipped ? "skipped" : "executed") \(display.isZoomed ? "\(request) at " : "")seq \(n.number)",
         Style(.done, .bold))
     case .observed(node, .executedTentatively(let execution)):
       let n: String = execution.sequence.label
       return LogEntry(
-        time: time, word: "executed \(n) tentatively",
-        shorterWords: ["\(n) tentative", "tentative"],
+        time: time, text: "executed \(n) tentatively",
+        shorterTexts: ["\(n) tentative", "tentative"],
         style: Style(.client))
     case .observed(node, .rolledBack(let execution)):
       return LogEntry(
-        time: time, word: "rolled back \(execution.sequence.label)", shorterWords: ["rolled back"],
+        time: time, text: "rolled back \(execution.sequence.label)", shorterTexts: ["rolled back"],
         style: Style(.notice))
     case .observed(node, .answeredRead(let request, _, let n)):
       return LogEntry(
-        time: time, word: "answered read \(request) after \(n.label)",
-        shorterWords: ["answered \(request)", "answered read"], style: Style(.done))
+        time: time, text: "answered read \(request) after \(n.label)",
+        shorterTexts: ["answered \(request)", "answered read"], style: Style(.done))
     case .observed(node, .stable(let proof, _, _)):
-      return word("seq \(proof.sequence.number) stable", Style(.upkeep))
+      return textEntry("seq \(proof.sequence.number) stable", Style(.maintenance))
     case .observed(node, .transferred(let n, _)):
-      return word("fetched state \(n.number)", Style(.upkeep))
+      return textEntry("fetched state \(n.number)", Style(.maintenance))
     case .observed(node, .view(let view, let active, _)):
-      return word(
+      return textEntry(
         "\(active ? "enters" : "requests") \(formatter.terms.view) \(view.name)",
         Style(.viewChange, .bold))
-    case .timerFired(node, .viewChange): return word("timeout", .fault)
+    case .timerFired(node, .viewChange): return textEntry("timeout", .fault)
     case .timerFired(node, let name):
       return LogEntry(
-        time: time, timer: name, word: "\(name.word) timer", shorterWords: [name.word],
+        time: time, timer: name, text: "\(name.word) timer", shorterTexts: [name.word],
         style: .quiet)
-    case .crash(let replica) where .replica(replica) == node: return word("crash", .fault)
+    case .crash(let replica) where .replica(replica) == node: return textEntry("crash", .fault)
     case .restart(let replica) where .replica(replica) == node:
-      return word("restart", Style(.notice))
+      return textEntry("restart", Style(.notice))
     case .alter(let id, _, node, _, let alteration):
-      return word("alters #\(id): \(alteration.text)", .fault)
+      return textEntry("alters #\(id): \(alteration.text)", .fault)
     case .fault(let command):
       guard case .replica(let id) = node, Self.concerns(command, id) else { return nil }
-      return word(Self.short(command), .fault)
+      return textEntry(Self.shortLabel(command), .fault)
     default: return nil
     }
   }
 
   /// Returns a short label for a fault command, omitting the replica in whose log it appears.
-  private static func short(_ command: Command) -> String {
+  private static func shortLabel(_ command: Command) -> String {
     switch command {
-    case .misbehave(_, let misconduct): misconduct.kind.word
+    case .misbehave(_, let fault): fault.kind.keyword
     case .restartEmpty: "disk erased"
     case .corruptState: "corrupted"
     case .twin: "two copies"

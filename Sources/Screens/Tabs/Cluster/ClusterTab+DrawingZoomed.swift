@@ -7,17 +7,17 @@ internal import Simulation
 
 /// Draws the zoomed pane: either one replica in full detail, or the messages in flight.
 extension ClusterDrawing {
-  func zoomParts(_ rest: Region) -> [ScreenPart] {
+  func zoomParts(_ region: Region) -> [ScreenPart] {
     guard scene.cursor.focus == .replicas else {
       return [
-        ScreenPart("messages", rest, click: { messageRow(at: $0, rest) }) {
-          drawMessageTable(&$0, rest)
+        ScreenPart("messages", region, click: { messageRow(at: $0, region) }) {
+          drawMessageTable(&$0, region)
         }
       ]
     }
     return [
-      ScreenPart("\(scene.replica)", rest, click: { _ in .replica(scene.replica) }) {
-        drawZoomed(&$0, rest, scene.replica)
+      ScreenPart("\(scene.replica)", region, click: { _ in .replica(scene.replica) }) {
+        drawZoomed(&$0, region, scene.replica)
       }
     ]
   }
@@ -25,17 +25,17 @@ extension ClusterDrawing {
   private func drawZoomed(_ buffer: inout CellBuffer, _ region: Region, _ replica: ReplicaID) {
     let inside = drawZoomFrame(
       &buffer, region, [" ", scene.title(replica, width: region.columns - 6), " "])
-    let places = zoomLayout(inside, replica)
-    let grid: Region = places.grid
-    scene.put(&buffer, places.status, in: places.left)
-    let table = Table(sequenceColumns(replica, places.numbers), width: grid.columns)
+    let layout = zoomLayout(inside, replica)
+    let grid: Region = layout.grid
+    scene.put(&buffer, layout.status, in: layout.left)
+    let table = Table(sequenceColumns(replica, layout.sequences), width: grid.columns)
     buffer.put(table.heading, at: grid.origin, maxWidth: grid.columns)
-    scene.put(&buffer, places.numbers.indices.map(table.row), in: grid.inset(top: 1))
-    if let state = places.state {
+    scene.put(&buffer, layout.sequences.indices.map(table.row), in: grid.inset(top: 1))
+    if let state = layout.state {
       scene.put(
         &buffer, StateDrawing(scene: scene, id: scene.replica).stateLines, in: state.inset(top: 1))
     }
-    drawLog(&buffer, places.log, of: .replica(replica))
+    drawLog(&buffer, layout.log, of: .replica(replica))
   }
 
   /// The contents and regions of a zoomed pane, shared by drawing and wheel scrolling.
@@ -43,7 +43,7 @@ extension ClusterDrawing {
     /// The region left of the log on a wide screen; the whole pane on a narrow one.
     let left: Region
     let status: [[Span]]
-    let numbers: [SequenceNumber]
+    let sequences: [SequenceNumber]
     let grid: Region
     /// The region for the replica's state; nil if the pane is too narrow.
     let state: Region?
@@ -53,22 +53,24 @@ extension ClusterDrawing {
   func zoomLayout(_ inside: Region, _ replica: ReplicaID) -> ZoomLayout {
     let isWide = inside.columns >= 100
     let (left, right) = inside.split(left: isWide ? inside.columns * 3 / 5 : inside.columns)
-    let holdings = holdings(replica)
+    let details = detailLines(replica)
     let summary = Array(statusLines(replica, width: 18).joined(separator: ["   "]))
-    let links = scene.net.labels(of: replica).prefix(1).map {
-      [Span("links".left(9), .label), Span($0, Style(.notice))]
+    let links = scene.network.labels(of: replica).prefix(1).map {
+      [Span("links".leftAligned(9), .label), Span($0, Style(.notice))]
     }
-    var status: [[Span]] = [summary] + otherQuorums(replica, width: left.columns).map { [$0] }
+    var status: [[Span]] =
+      [summary] + extraProgressLabels(replica, width: left.columns).map { [$0] }
     status += links
-    status += isWide ? holdings.prefix(1) : holdings[...]
-    let least = isWide ? 0 : min(6, left.rows / 3)
-    let told = Array(status.prefix(max(left.rows - least - 2, 1)))
-    let rest = left.split(top: told.count).rest
-    let room = max(rest.rows - least - 1, 0)
-    let shown = Array(numbersInUse(replica).suffix(room))
-    let (grid, below) = rest.split(top: min(shown.count, room) + 1)
+    status += isWide ? details.prefix(1) : details[...]
+    let minimumLogRows = isWide ? 0 : min(6, left.rows / 3)
+    let visibleStatus = Array(status.prefix(max(left.rows - minimumLogRows - 2, 1)))
+    let rest = left.split(top: visibleStatus.count).rest
+    let availableRows = max(rest.rows - minimumLogRows - 1, 0)
+    let visibleSequences = Array(sequencesInUse(replica).suffix(availableRows))
+    let (grid, below) = rest.split(top: min(visibleSequences.count, availableRows) + 1)
     return ZoomLayout(
-      left: left, status: told, numbers: shown, grid: grid, state: isWide ? below : nil,
+      left: left, status: visibleStatus, sequences: visibleSequences, grid: grid,
+      state: isWide ? below : nil,
       log: isWide ? right.split(left: 2).rest : below)
   }
 
@@ -83,54 +85,54 @@ extension ClusterDrawing {
     return inside
   }
 
-  private func numbersInUse(_ id: ReplicaID) -> [SequenceNumber] {
-    world.pbft(id).map { own in
+  private func sequencesInUse(_ id: ReplicaID) -> [SequenceNumber] {
+    world.pbft(id).map { replica in
       // These sequence numbers may have no message in the replica's log.
       let others: [SequenceNumber] =
-        own.unverifiedProposals.map(\.prePrepare.sequence) + own.decisions.map(\.sequence)
-        + own.forwardedSequences + [own.rolledBack?.sequence].compactMap { $0 }
-      return (world.slotsInUse(at: own).map(\.sequence) + others).uniqued().sorted()
+        replica.unverifiedProposals.map(\.prePrepare.sequence) + replica.decisions.map(\.sequence)
+        + replica.forwardedSequences + [replica.rolledBack?.sequence].compactMap { $0 }
+      return (world.slotsInUse(at: replica).map(\.sequence) + others).uniqued().sorted()
     }
       ?? world.nodeSummary(of: id, last: display.size.rows)?.numbers.map(\.sequence) ?? []
   }
 
   /// Returns one line each for a replica's timers, key-value state, waiting requests and
   /// optimisation details.
-  private func holdings(_ id: ReplicaID) -> [[Span]] {
-    func timers(_ alarms: [PendingTimer]) -> [PendingTimer] {
-      alarms.filter { $0.owner == .replica(id) && !$0.isTwin }
+  private func detailLines(_ id: ReplicaID) -> [[Span]] {
+    func timers(_ allTimers: [PendingTimer]) -> [PendingTimer] {
+      allTimers.filter { $0.owner == .replica(id) && !$0.isTwin }
     }
     let running = timers(scene.pendingTimers).map {
       "\($0.name.word) in \(scene.remaining(until: $0.due)) s"
     }
-    let isSet =
+    let timersChanged =
       timers(scene.pendingTimers).map(\.due) != timers(scene.pendingTimersBefore).map(\.due)
     let entries = world.state(of: id).store.entries.map { "\($0.key) = \($0.value)" }
     func pending(in world: World) -> [Request]? { world.pbft(id)?.waiting.map(\.request) }
     let waiting: [String]? = pending(in: world)?.map { "\($0) \($0.operation.text)" }
     func line(_ name: String, _ values: [String], isNew: Bool) -> [Span] {
-      let told = values.isEmpty ? "none" : values.joined(separator: ", ")
+      let valueText = values.isEmpty ? "none" : values.joined(separator: ", ")
       let style: Style = values.isEmpty ? .quiet : .plain
-      return [Span(name.left(9), .label), Span(told, style.changed(if: isNew))]
+      return [Span(name.leftAligned(9), .label), Span(valueText, style.changed(if: isNew))]
     }
     return [
-      line("timers", running, isNew: isSet),
+      line("timers", running, isNew: timersChanged),
       line("state", entries, isNew: scene.hasChanged { $0.state(of: id).store }),
     ]
       + (waiting.map { [line("waiting", $0, isNew: scene.hasChanged(pending))] } ?? [])
       + (world.pbft(id).map(scene.optimisationFacts) ?? []).map {
-        [Span(($0.name + " ").left(9), .label), Span($0.value)]
+        [Span(($0.name + " ").leftAligned(9), .label), Span($0.value)]
       }
   }
 
   /// Returns the table columns that show each sequence number's request, phase and vote counts.
-  private func sequenceColumns(_ id: ReplicaID, _ numbers: [SequenceNumber]) -> [Table.Column] {
-    let rows: [SequenceProgress] = numbers.map { world.progress(of: $0, at: id) }
+  private func sequenceColumns(_ id: ReplicaID, _ sequences: [SequenceNumber]) -> [Table.Column] {
+    let rows: [SequenceProgress] = sequences.map { world.progress(of: $0, at: id) }
     let votes: [Span] = rows.map { row in
       Span(row.votes.map { "\($0.have) of \($0.need) \($0.kind.plural)" } ?? "")
     }
     return [
-      Table.Column(heading: "seq", cells: numbers.map { Span("\($0.number)", .plain.bold) }),
+      Table.Column(heading: "seq", cells: sequences.map { Span("\($0.number)", .plain.bold) }),
       Table.Column(heading: "", cells: rows.map { scene.badge($0) }),
       Table.Column(heading: "phase", cells: rows.map { scene.phaseLabel($0, width: 16) }),
     ]
@@ -142,23 +144,26 @@ extension ClusterDrawing {
               Span($0.remark == .forwarded ? formatter.remark($0) ?? "" : "", .quiet)
             })
         ] : [])
-      + (world.pbft(id).map { numberColumns($0, numbers) } ?? [
+      + (world.pbft(id).map { pbftColumns($0, sequences) } ?? [
         Table.Column(heading: "votes", cells: votes)
       ])
   }
 
   /// Returns the PBFT-only columns: the requests, the prepared certificate, and the votes with
   /// their senders.
-  private func numberColumns(_ replica: Replica, _ numbers: [SequenceNumber]) -> [Table.Column] {
-    let was = scene.before.pbft(replica.id) ?? replica
-    let rows = numbers.map {
-      (now: world.slotSummary(of: $0, at: replica), then: scene.before.slotSummary(of: $0, at: was))
+  private func pbftColumns(_ replica: Replica, _ sequences: [SequenceNumber]) -> [Table.Column] {
+    let previousReplica = scene.previousWorld.pbft(replica.id) ?? replica
+    let rows = sequences.map {
+      (
+        now: world.slotSummary(of: $0, at: replica),
+        then: scene.previousWorld.slotSummary(of: $0, at: previousReplica)
+      )
     }
     func column(
       _ heading: String, spare: Int = 0,
       _ cell: (_ now: SlotSummary, _ then: SlotSummary) -> Span
     ) -> Table.Column {
-      .init(heading: heading, cells: rows.map { cell($0.now, $0.then) }, spare: spare)
+      .init(heading: heading, cells: rows.map { cell($0.now, $0.then) }, dropPriority: spare)
     }
     return [
       column("requests", spare: 3) { now, _ in
@@ -168,27 +173,27 @@ extension ClusterDrawing {
       },
       column("prepared", spare: 4) { now, _ in
         Span(
-          now.certificate.map { "\(scene.letter($0.digest)) in \($0.view)" } ?? "",
+          now.certificate.map { "\(scene.requestLabel($0.digest)) in \($0.view)" } ?? "",
           Style(.viewChange))
       },
-      column("PREPAREs") { now, then in voted(now.prepares, then.prepares, .prepare) },
-      column("from", spare: 2) { now, _ in voters(now, now.preparers) },
-      column("COMMITs") { now, then in voted(now.commits, then.commits, .commit) },
-      column("from", spare: 2) { now, _ in voters(now, now.committers) },
+      column("PREPAREs") { now, previous in tallyLabel(now.prepares, previous.prepares, .prepare) },
+      column("from", spare: 2) { now, _ in voters(now, now.prepareVotes) },
+      column("COMMITs") { now, previous in tallyLabel(now.commits, previous.commits, .commit) },
+      column("from", spare: 2) { now, _ in voters(now, now.commitVotes) },
     ]
   }
 
-  private func voted(_ now: QuorumTally, _ then: QuorumTally, _ role: Role) -> Span {
+  private func tallyLabel(_ now: QuorumTally, _ previous: QuorumTally, _ role: Role) -> Span {
     let style = now.have >= now.need ? Style(role, .bold) : now.have > 0 ? .plain : .quiet
-    return Span("\(min(now.have, now.need)) of \(now.need)", style.changed(if: now != then))
+    return Span("\(min(now.have, now.need)) of \(now.need)", style.changed(if: now != previous))
   }
 
   /// Lists the voters; a vote for a digest other than the proposed one shows that request's label
   /// after a colon.
-  private func voters(_ number: SlotSummary, _ votes: [SlotSummary.Vote]) -> Span {
+  private func voters(_ slot: SlotSummary, _ votes: [SlotSummary.Vote]) -> Span {
     let names = votes.sorted { $0.replica < $1.replica }.map { vote in
-      number.matches(vote)
-        ? "\(vote.replica)" : "\(vote.replica):\(scene.letter(vote.digest))"
+      slot.matches(vote)
+        ? "\(vote.replica)" : "\(vote.replica):\(scene.requestLabel(vote.digest))"
     }
     return Span(names.joined(separator: " "))
   }
@@ -200,25 +205,28 @@ extension ClusterDrawing {
     let title = [Span(" in flight \(scene.inFlight.count) ", Style(.focus))]
     let inside = drawZoomFrame(&buffer, region, title)
     let list: ListViewport = messageRows(region)
-    let shown = Array(scene.inFlight[list.visibleIndices])
-    guard !shown.isEmpty else {
+    let visibleMessages = Array(scene.inFlight[list.visibleIndices])
+    guard !visibleMessages.isEmpty else {
       scene.put(&buffer, [[Span("no message is in flight", .quiet)]], in: inside)
       return
     }
-    let table = Table(messageColumns(shown), width: list.region.columns)
+    let table = Table(messageColumns(visibleMessages), width: list.region.columns)
     buffer.put(table.heading, at: inside.origin.moved(right: 1), maxWidth: list.region.columns)
-    for (row, envelope) in shown.enumerated() {
+    for (row, envelope) in visibleMessages.enumerated() {
       let line = list.region.row(row)
       scene.put(&buffer, [table.row(row)], in: line)
-      if envelope.id == scene.listedCopy?.id { scene.markChosen(&buffer, line) }
+      if envelope.id == scene.selectedInFlightMessage?.id {
+        scene.highlightSelectedRow(&buffer, line)
+      }
     }
   }
 
   /// Returns the viewport of the message table, centred on the selected message.
   func messageRows(_ region: Region) -> ListViewport {
     let list = region.inset(by: 1).split(top: 1).rest.inset(horizontally: 1)
-    let chosen = scene.inFlight.firstIndex { $0.id == scene.listedCopy?.id } ?? 0
-    return ListViewport(list, count: scene.inFlight.count, centring: chosen)
+    let selectedIndex =
+      scene.inFlight.firstIndex { $0.id == scene.selectedInFlightMessage?.id } ?? 0
+    return ListViewport(list, count: scene.inFlight.count, centring: selectedIndex)
   }
 
   /// Returns the message whose row is at a screen position.
@@ -226,21 +234,23 @@ extension ClusterDrawing {
     messageRows(region).index(at: position).map { .message(scene.inFlight[$0].id) }
   }
 
-  private func messageColumns(_ shown: [Envelope]) -> [Table.Column] {
-    let earlier = Set(scene.before.inFlight.map(\.id))
+  private func messageColumns(_ visibleMessages: [Envelope]) -> [Table.Column] {
+    let previousIDs = Set(scene.previousWorld.inFlight.map(\.id))
     func column(
       _ heading: String, spare: Int = 0, _ cell: (Envelope) -> Span
-    ) -> Table.Column { .init(heading: heading, cells: shown.map(cell), spare: spare) }
+    ) -> Table.Column {
+      .init(heading: heading, cells: visibleMessages.map(cell), dropPriority: spare)
+    }
     let arrow = text(glyphs.arrowRight)
     return [
-      column("#") { Span("#\($0.id)", Style.quiet.changed(if: !earlier.contains($0.id))) },
+      column("#") { Span("#\($0.id)", Style.quiet.changed(if: !previousIDs.contains($0.id))) },
       column("link") { Span("\($0.link.ends.from)\(arrow)\($0.link.ends.to)") },
       column("message") { Span($0.message.kind.rawValue, scene.style($0.message)) },
       column("view", spare: 1) { Span($0.message.view.map(\.description) ?? "") },
-      column("seq") { Span(number(of: $0.message)) },
+      column("seq") { Span(sequenceText(of: $0.message)) },
       column("for") {
         Span(
-          $0.message.requestDigest.map(scene.letter) ?? "",
+          $0.message.requestDigest.map(scene.requestLabel) ?? "",
           Style(scene.role(of: $0.message.requestDigest)))
       },
       column("content", spare: 4) { Span(content($0.message)) },
@@ -255,7 +265,7 @@ extension ClusterDrawing {
   }
 
   /// Returns the message's sequence number as text, or an empty string if none applies.
-  private func number(of message: Message) -> String {
+  private func sequenceText(of message: Message) -> String {
     switch message {
     case .prePrepare, .prepare, .commit, .checkpoint, .fetch, .data, .decided:
       message.sequence.map { "\($0.number)" } ?? ""

@@ -14,7 +14,7 @@ struct ClusterTab: TabDefinition {
 
   static let keys: [KeyBinding] = [
     key(
-      [.character("/")], "/", ClusterAction.swapPicture, "swap",
+      [.character("/")], "/", ClusterAction.swapNetworkAndDiagram, "swap",
       "switch between the diagram and the network below the replicas (large screens only)"
     ).optional
   ]
@@ -22,7 +22,7 @@ struct ClusterTab: TabDefinition {
   static let listsMessages: Bool = true
   static let messageHint: String = "press ↓ to select one"
 
-  func selection(in scene: Scene) -> SelectedItem { scene.replicaOrListedCopy }
+  func selection(in scene: Scene) -> SelectedItem { scene.selectedReplicaOrMessage }
 
   func parts(_ scene: Scene, _ bodyLayout: BodyLayout) -> [ScreenPart] {
     ClusterDrawing(scene: scene, logScroll: logScroll).parts(bodyLayout)
@@ -34,7 +34,7 @@ struct ClusterTab: TabDefinition {
 
   func lookups(on display: Display) -> [Lookup] {
     let showsDiagram: Bool =
-      display.hasRoomForBothPictures || display.hasRoomForPictures && display.prefersDiagram
+      display.fitsNetworkAndDiagram || display.fitsNetworkOrDiagram && display.prefersDiagram
     return display.isZoomed ? [.costs] : showsDiagram ? [.messages] : []
   }
 
@@ -48,11 +48,11 @@ struct ClusterTab: TabDefinition {
 
   static let queries: [TabQuery] = [
     query(
-      "replicas", ofPBFT: true,
+      "replicas", requiresPBFT: true,
       "list each replica's view, watermarks, last executed request and timer"
     ) { tab, context, _ in ClusterDrawing(scene: context.scene).replicaLines },
     query(
-      "state", as: "state R1", ofPBFT: true, needs: [.costs],
+      "state", as: "state R1", requiresPBFT: true, needs: [.costs],
       "show a replica's key-value state, disk and last replies"
     ) { tab, context, words in
       guard case .replica(let id)? = ClusterDrawing(scene: context.scene).node(named: words.first)
@@ -65,7 +65,7 @@ struct ClusterTab: TabDefinition {
       }
     },
     query(
-      "log", as: "log R1 [40]", ofPBFT: true,
+      "log", as: "log R1 [40]", requiresPBFT: true,
       "list the latest events at a replica or client (20 by default)"
     ) { tab, context, words in
       guard let node = ClusterDrawing(scene: context.scene).node(named: words.first) else {
@@ -87,19 +87,19 @@ extension ClusterDrawing {
   /// The latest events at a replica or client, oldest first.
   fileprivate func logLines(of node: Principal, last count: Int) -> [String] {
     let count = min(max(count, 1), 10_000)
-    var found: [TraceEvent] = []
-    visitPast { traceEvent in
-      guard traceEvent.kind.ofEither.place == node else { return }
-      found.append(traceEvent)
-      if found.count > 2 * count { found.removeFirst(found.count - count) }
+    var events: [TraceEvent] = []
+    forEachPastEvent { traceEvent in
+      guard traceEvent.kind.unwrappingTwin.location == node else { return }
+      events.append(traceEvent)
+      if events.count > 2 * count { events.removeFirst(events.count - count) }
     }
-    guard !found.isEmpty else { return ["nothing has happened at \(node)"] }
-    return found.suffix(count).map(scene.plainFormatter.plain)
+    guard !events.isEmpty else { return ["nothing has happened at \(node)"] }
+    return events.suffix(count).map(scene.plainFormatter.plain)
   }
 
-  private func visitPast(_ body: (TraceEvent) -> Void) {
+  private func forEachPastEvent(_ body: (TraceEvent) -> Void) {
     guard history.step > 0 else { return }
-    history.visit(1...history.step) { those in those.forEach(body) }
+    history.visit(1...history.step) { events in events.forEach(body) }
   }
 
   /// The plain-mode status lines of all replicas.
@@ -136,14 +136,16 @@ extension ClusterDrawing {
   /// One line per replica, giving its phase for the sequence number that the screen focuses on.
   private var phaseLines: [String] {
     guard world.lastSequence > .zero else { return [] }
-    let n: SequenceNumber = scene.discussedSequence
+    let n: SequenceNumber = scene.focusedSequence
     return world.machines.map { id in
-      let sent: [String] = scene.equivocation(at: n, by: id).map { scene.letter($0.digest) }
+      let equivocatedLabels: [String] = scene.equivocation(at: n, by: id).map {
+        scene.requestLabel($0.digest)
+      }
       let progress: SequenceProgress = world.progress(of: n, at: id)
       return "at \(id): "
-        + (sent.isEmpty
+        + (equivocatedLabels.isEmpty
           ? formatter.sentence(progress)
-          : "seq \(n.number) sent as " + sent.joined(separator: " and "))
+          : "seq \(n.number) sent as " + equivocatedLabels.joined(separator: " and "))
     }
   }
 }
@@ -151,7 +153,7 @@ extension ClusterDrawing {
 extension TraceEvent.Kind {
   /// The replica or client at which the event happened; for an event in the network, the message's
   /// sender.
-  fileprivate var place: Principal? {
+  fileprivate var location: Principal? {
     switch self {
     case .send(_, _, let from, _, _), .hold(_, _, let from, _), .release(_, _, let from, _, _),
       .drop(_, _, let from, _, _), .duplicate(_, _, _, let from, _, _),
@@ -199,13 +201,13 @@ extension ClusterDrawing {
       LegendChapter(
         title: "Symbols in a replica's log",
         lines: [
-          (Span.symbol(word: text(glyphs.sent) + text(glyphs.got)), "sent, received"),
+          (Span.symbol(word: text(glyphs.sent) + text(glyphs.incoming)), "sent, received"),
           (Span.symbol(glyphs.differs), "a vote for another request"),
           (Span.symbol(word: "x5"), "the same message or timer, five times recently"),
           (
             Span.symbol(glyphs.delivery.refused, .fault), "rejected; the next line gives the reason"
           ),
-          (Span.symbol(glyphs.delivery.counts, .done), "accepted (shown when zoomed)"),
+          (Span.symbol(glyphs.delivery.counted, .done), "accepted (shown when zoomed)"),
           (
             Span.symbol(glyphs.delivery.kept),
             "buffered, or a vote for another request (shown when zoomed)"

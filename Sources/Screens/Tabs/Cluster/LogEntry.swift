@@ -12,8 +12,8 @@ struct LogEntry {
   var peer: Principal?
   /// The timer that fired, if it is a recurring timer.
   var timer: TimerName?
-  var word: String = ""
-  var shorterWords: [String] = []
+  var text: String = ""
+  var shorterTexts: [String] = []
   var style: Style = .plain
   /// The result of checking a received message; nil for other events.
   var ruleResult: RuleResult?
@@ -22,7 +22,7 @@ struct LogEntry {
   /// Whether the event happened in the last step.
   var isNew: Bool = false
   /// The STATUS traffic that the entry summarises; nil for unrelated events.
-  var fold: StatusGroup?
+  var statusGroup: StatusGroup?
   /// The number of repeated events that the entry represents.
   var count: Int = 1
 
@@ -32,21 +32,23 @@ struct LogEntry {
   /// Returns whether both entries can be merged into one line; with `showsVerdicts`, their verdicts
   /// must match too.
   func repeats(_ other: LogEntry, showsVerdicts: Bool) -> Bool {
-    if fold != nil || other.fold != nil { return fold != nil && other.fold != nil }
+    if statusGroup != nil || other.statusGroup != nil {
+      return statusGroup != nil && other.statusGroup != nil
+    }
     guard message != nil || timer != nil, timer == other.timer, peer == other.peer,
       isTwin == other.isTwin, message == other.message
     else { return false }
-    guard let own = ruleResult, let theirs = other.ruleResult else {
+    guard let result = ruleResult, let otherResult = other.ruleResult else {
       return ruleResult == other.ruleResult
     }
-    return own.rule == theirs.rule && own.verdict == theirs.verdict
-      || !showsVerdicts && own.verdict != .refused && theirs.verdict != .refused
+    return result.rule == otherResult.rule && result.verdict == otherResult.verdict
+      || !showsVerdicts && result.verdict != .refused && otherResult.verdict != .refused
   }
 
   /// Merges an earlier repeat into this entry.
   mutating func absorb(_ earlier: LogEntry) {
-    if let group = earlier.fold {
-      fold?.add(group)
+    if let group = earlier.statusGroup {
+      statusGroup?.add(group)
       (id, ruleResult) = (nil, nil)
     } else {
       count += earlier.count
@@ -64,7 +66,7 @@ struct FoldedLog {
   /// The merged entries, newest first.
   private(set) var entries: [LogEntry] = []
   /// The number of leading entries into which no earlier event can be merged.
-  private(set) var settled: Int = 0
+  private(set) var finalEntryCount: Int = 0
 
   /// Merges the repeats among the latest events of a log.
   ///
@@ -73,17 +75,17 @@ struct FoldedLog {
   ///   - isComplete: Whether `events` reaches back to the start of the log.
   ///   - maxRepeatDistance: How many events apart two repeats may be.
   ///   - showsVerdicts: Whether the log shows the verdict on every message.
-  init(_ events: [LogEntry], isComplete: Bool, reach: Int, showsVerdicts: Bool) {
-    for (index, event) in events.dropLast(isComplete ? 0 : reach).enumerated() {
+  init(_ events: [LogEntry], isComplete: Bool, maxRepeatDistance: Int, showsVerdicts: Bool) {
+    for (index, event) in events.dropLast(isComplete ? 0 : maxRepeatDistance).enumerated() {
       func isRepeat(_ other: LogEntry) -> Bool {
         event.repeats(other, showsVerdicts: showsVerdicts)
       }
-      if let later = entries[settled...].firstIndex(where: isRepeat) {
+      if let later = entries[finalEntryCount...].firstIndex(where: isRepeat) {
         entries[later].absorb(event)
       } else {
         entries.append(event)
-        if !events[(index + 1)...].prefix(reach).contains(where: isRepeat) {
-          settled = entries.count
+        if !events[(index + 1)...].prefix(maxRepeatDistance).contains(where: isRepeat) {
+          finalEntryCount = entries.count
         }
       }
     }

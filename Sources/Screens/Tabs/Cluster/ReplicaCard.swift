@@ -22,14 +22,14 @@ struct ReplicaCard {
     var height: Int { lines.map(\.count).max() ?? 0 }
   }
 
-  static let leastSize: Size = Size(columns: 15, rows: 9)
+  static let minimumSize: Size = Size(columns: 15, rows: 9)
 
   let id: ReplicaID
   let region: Region
   let status, sequences, log: Region
   let lines: [Line]
   /// The count of sequence numbers in use that do not fit on the card.
-  let hidden: Int
+  let hiddenCount: Int
 }
 
 extension ClusterDrawing {
@@ -39,22 +39,25 @@ extension ClusterDrawing {
     let ids: [ReplicaID] = world.machines
     let width: Int = (regions.map(\.columns).min() ?? 0) - 2
     let statusRows: Int = world.supports(.checkpoints) ? 3 : 2
-    let room: Int = (regions.map(\.rows).min() ?? 0) - 3 - statusRows
+    let availableRows: Int = (regions.map(\.rows).min() ?? 0) - 3 - statusRows
     let extras: [[ReplicaCard.Line]] = ids.map {
-      otherQuorums($0, width: width).map { ReplicaCard.Line(spans: [$0]) }
+      extraProgressLabels($0, width: width).map { ReplicaCard.Line(spans: [$0]) }
     }
     let extraRows: Int = extras.map(\.count).max() ?? 0
     // Sequence numbers may take rows from the log, but not its heading and its last line.
-    let (blocks, hidden): ([ReplicaCard.Block], Int) = blocks(
-      width: width, rows: (room < 6 ? room : min(room - 2, max(room / 2, 6))) - extraRows)
-    let rows: Int = max(min(max(room * 2 / 5, 3), 10), blocks.reduce(extraRows) { $0 + $1.height })
+    let (blocks, hiddenCount): ([ReplicaCard.Block], Int) = blocks(
+      width: width,
+      rows: (availableRows < 6 ? availableRows : min(availableRows - 2, max(availableRows / 2, 6)))
+        - extraRows)
+    let rows: Int = max(
+      min(max(availableRows * 2 / 5, 3), 10), blocks.reduce(extraRows) { $0 + $1.height })
     return zip(ids, regions).map { id, region in
       let (status, rest): (Region, Region) = region.inset(by: 1).split(top: statusRows)
       let (sequences, below): (Region, Region) = rest.inset(top: 1).split(
-        top: room - rows < 2 ? room : rows)
+        top: availableRows - rows < 2 ? availableRows : rows)
       let lines: [ReplicaCard.Line] = blocks.flatMap { block in
-        let own: [[Span]] = block.lines[id.index]
-        return (own + Array(repeating: [], count: block.height - own.count)).map {
+        let replicaLines: [[Span]] = block.lines[id.index]
+        return (replicaLines + Array(repeating: [], count: block.height - replicaLines.count)).map {
           ReplicaCard.Line(spans: $0, sequence: block.n)
         }
       }
@@ -62,7 +65,7 @@ extension ClusterDrawing {
         id: id, region: region, status: status, sequences: sequences, log: below.inset(top: 1),
         lines: (lines.isEmpty ? [ReplicaCard.Line(spans: [Span("no proposal", .quiet)])] : lines)
           + extras[id.index],
-        hidden: hidden)
+        hiddenCount: hiddenCount)
     }
   }
 
@@ -71,11 +74,11 @@ extension ClusterDrawing {
   ///
   /// If not all fit, only the most important one shows its votes.
   private func blocks(width: Int, rows: Int) -> (blocks: [ReplicaCard.Block], hidden: Int) {
-    let (all, inUse): ([SequenceNumber], Int) = sequencesByImportance
+    let (candidates, inUseCount): ([SequenceNumber], Int) = sequencesByImportance
     let faulty: [ReplicaID] = world.machines.filter(world.isFaulty)
     // Omit proposals that a faulty primary logged but never sent, because they would only distract.
-    let wanted: [SequenceNumber] = all.filter { n in
-      n == all[0] || !faulty.contains { world.progress(of: n, at: $0).remark == .withheld }
+    let sequencesToShow: [SequenceNumber] = candidates.filter { n in
+      n == candidates[0] || !faulty.contains { world.progress(of: n, at: $0).remark == .withheld }
         || world.correct.contains { world.progress(of: n, at: $0).digest != nil }
     }
     let ranges: [[[Span]]] = world.machines.map { id in
@@ -83,31 +86,33 @@ extension ClusterDrawing {
       let numbers: ClosedRange<Int> =
         range.sequences.lowerBound.number...range.sequences.upperBound.number
       let isListed: Bool =
-        range.state == .notExecuted && numbers.allSatisfy { wanted.contains(SequenceNumber($0)) }
+        range.state == .notExecuted
+        && numbers.allSatisfy { sequencesToShow.contains(SequenceNumber($0)) }
       return isListed ? [] : [[rangeLabel(range, width: width)]]
     }
     let checkpointed: ReplicaCard.Block = ReplicaCard.Block(n: nil, lines: ranges)
     func fill(hasDetails: Bool) -> [ReplicaCard.Block] {
-      var (blocks, free): ([ReplicaCard.Block], Int) = ([], rows - checkpointed.height)
-      for n in wanted {
+      var (blocks, freeRows): ([ReplicaCard.Block], Int) = ([], rows - checkpointed.height)
+      for n in sequencesToShow {
         let block: ReplicaCard.Block = ReplicaCard.Block(
           n: n,
           lines: world.machines.map {
             sequenceLines(n, at: $0, width: width, hasDetail: hasDetails || blocks.isEmpty)
           })
-        guard block.height <= free || blocks.isEmpty else { break }
+        guard block.height <= freeRows || blocks.isEmpty else { break }
         blocks.append(block)
-        free -= block.height
+        freeRows -= block.height
       }
       return blocks
     }
     var blocks: [ReplicaCard.Block] = fill(hasDetails: true)
-    if blocks.count < wanted.count { blocks = fill(hasDetails: false) }
-    let hidden: Int = max(inUse - (all.count - wanted.count) - blocks.count, 0)
+    if blocks.count < sequencesToShow.count { blocks = fill(hasDetails: false) }
+    let hiddenCount: Int = max(
+      inUseCount - (candidates.count - sequencesToShow.count) - blocks.count, 0)
     if blocks.isEmpty || blocks.reduce(checkpointed.height, { $0 + $1.height }) <= rows {
       blocks.append(checkpointed)
     }
-    return (blocks.sorted { $0.n ?? .zero < $1.n ?? .zero }, hidden)
+    return (blocks.sorted { $0.n ?? .zero < $1.n ?? .zero }, hiddenCount)
   }
 
   /// Returns a label for a checkpointed range of sequence numbers, such as `1-10 discarded`.
@@ -135,73 +140,82 @@ extension ClusterDrawing {
     let last: Int = world.lastSequence.number
     guard last > 0 else { return ([], 0) }
     let stable: SequenceNumber = world.latestStableCheckpoint
-    let covered: [SequenceNumber] =
+    let checkpointedSequences: [SequenceNumber] =
       (pinnedSequences.filter { $0 <= stable } + world.unfinishedCheckpointedSequences).uniqued()
     let current: Int = world.sequenceInProgress.number
-    let near: [Int] = Array(current..<current + 10) + (1..<10).map { current - $0 }
-    let first: [SequenceNumber] = [scene.discussedSequence, world.sequenceInConflict].compactMap {
-      $0
-    }
-    .filter { $0 > stable || covered.contains($0) }
-    let others: [SequenceNumber] = near.filter { $0 > stable.number && $0 <= last }
+    let nearbySequences: [Int] = Array(current..<current + 10) + (1..<10).map { current - $0 }
+    let prioritySequences: [SequenceNumber] = [scene.focusedSequence, world.sequenceInConflict]
+      .compactMap {
+        $0
+      }
+      .filter { $0 > stable || checkpointedSequences.contains($0) }
+    let others: [SequenceNumber] = nearbySequences.filter { $0 > stable.number && $0 <= last }
       .map(SequenceNumber.init)
-    return ((first + others + covered).uniqued(), max(last - stable.number, 0) + covered.count)
+    return (
+      (prioritySequences + others + checkpointedSequences).uniqued(),
+      max(last - stable.number, 0) + checkpointedSequences.count
+    )
   }
 
   private func sequenceLines(_ n: SequenceNumber, at id: ReplicaID, width: Int, hasDetail: Bool)
     -> [[Span]]
   {
-    let number: Span = Span("\(n.number) ", n == scene.cursor.sequence ? Style(.focus) : .plain)
-    let sides: [(digest: Digest, recipients: [ReplicaID])] = scene.equivocation(at: n, by: id)
+    let sequenceLabel: Span = Span(
+      "\(n.number) ", n == scene.cursor.sequence ? Style(.focus) : .plain)
+    let conflictingProposals: [(digest: Digest, recipients: [ReplicaID])] = scene.equivocation(
+      at: n, by: id)
     let progress: SequenceProgress = world.progress(of: n, at: id)
     // This replica has discarded the slot; the row exists only for a replica that lags behind.
     if progress.remark == .discarded, !pinnedSequences.contains(n) { return [] }
-    if let own = scene.equivocatorPhase(n, at: id, width: width) {
-      return sides.enumerated().map { index, side in
+    if let equivocatorLabel = scene.equivocatorPhase(n, at: id, width: width) {
+      return conflictingProposals.enumerated().map { index, proposal in
         let start: [Span] = [
-          index == 0 ? number : Span("".left(number.columns)), scene.badge(side.digest),
+          index == 0 ? sequenceLabel : Span("".leftAligned(sequenceLabel.columns)),
+          scene.badge(proposal.digest),
         ]
-        let names: String = side.recipients.map(\.description).joined(separator: " ")
-        let count: String = " to \(side.recipients.count)"
+        let names: String = proposal.recipients.map(\.description).joined(separator: " ")
+        let count: String = " to \(proposal.recipients.count)"
         return start + [
           Span(
             fitting(
               width - start.columns,
               [" to \(names)", count + " backups", count + " nodes", ""]))
         ]
-      } + [[own]]
+      } + [[equivocatorLabel]]
     }
-    let starts: [[Span]] = [true, false].map { padded in
+    let prefixes: [[Span]] = [true, false].map { padded in
       let badge: Span = scene.badge(progress, padded: padded)
-      return badge.columns > 0 ? [number, badge, " "] : [number]
+      return badge.columns > 0 ? [sequenceLabel, badge, " "] : [sequenceLabel]
     }
     // If the phase was reached in an earlier view, name that view on the line below if it is free,
     // and otherwise after the phase.
     let viewNote: Span? =
       hasDetail && progress.votes == nil
       ? progress.earlierView.map { Span(formatter.phrase(in: $0), .quiet) } : nil
-    let word: Span =
+    let phaseLabel: Span =
       viewNote == nil
-      ? scene.phaseLabel(progress, width: width - starts[1].columns) : scene.phaseLabel(progress)
-    let start: [Span]? = starts.first { $0.columns + word.columns <= width }
-    let lines: [[Span]] = start.map { [$0 + [word]] } ?? [starts[0], [word]]
+      ? scene.phaseLabel(progress, width: width - prefixes[1].columns) : scene.phaseLabel(progress)
+    let start: [Span]? = prefixes.first { $0.columns + phaseLabel.columns <= width }
+    let lines: [[Span]] = start.map { [$0 + [phaseLabel]] } ?? [prefixes[0], [phaseLabel]]
     guard hasDetail, let detail = viewNote ?? scene.detailLabel(progress, width: width) else {
       return lines
     }
-    return lines + [[Span("".left(min(start?.columns ?? 0, width - detail.columns))), detail]]
+    return lines + [
+      [Span("".leftAligned(min(start?.columns ?? 0, width - detail.columns))), detail]
+    ]
   }
 
   /// Returns labels for a replica's view-change votes, waiting reads, checkpoint and twin instance,
   /// where they apply.
-  func otherQuorums(_ id: ReplicaID, width: Int) -> [Span] {
+  func extraProgressLabels(_ id: ReplicaID, width: Int) -> [Span] {
     guard !world.isCrashed(id) else { return [] }
     let viewChange: Span? = world.viewChangeVotes(at: id).map {
       Span(scene.voteLabel($0, width: width).text, Style(.viewChange))
     }
     let twin: Span? = world.twin(of: id).map { twin in
-      let progress: SequenceProgress = world.progress(of: scene.discussedSequence, at: twin)
+      let progress: SequenceProgress = world.progress(of: scene.focusedSequence, at: twin)
       let (word, request): (String, String) = (
-        formatter.phaseWord(progress), progress.digest.map { scene.letter($0) + " " } ?? ""
+        formatter.phaseWord(progress), progress.digest.map { scene.requestLabel($0) + " " } ?? ""
       )
       let texts: [String] = [
         "view \(twin.view.name), " + formatter.sentence(progress), request + word, word, request,
@@ -222,13 +236,15 @@ extension ClusterDrawing {
   }
 
   func draw(_ buffer: inout CellBuffer, _ card: ReplicaCard) {
-    let foot: [Span] = scene.linkLabel(card.id, width: card.status.columns)
-    scene.drawReplicaFrame(&buffer, card.region, card.id, foot: foot) { buffer, inside in
+    let footer: [Span] = scene.linkLabel(card.id, width: card.status.columns)
+    scene.drawReplicaFrame(&buffer, card.region, card.id, foot: footer) { buffer, inside in
       scene.put(&buffer, statusLines(card.id, width: inside.columns), in: card.status)
-      let more: [String] =
-        card.hidden > 0 ? ["sequence (\(card.hidden) hidden)", "seq (\(card.hidden) hidden)"] : []
+      let titlesWithHiddenCount: [String] =
+        card.hiddenCount > 0
+        ? ["sequence (\(card.hiddenCount) hidden)", "seq (\(card.hiddenCount) hidden)"] : []
       for (title, section) in [
-        (fitting(inside.columns - 2, more + ["sequence"]), card.sequences), ("log", card.log),
+        (fitting(inside.columns - 2, titlesWithHiddenCount + ["sequence"]), card.sequences),
+        ("log", card.log),
       ]
       where section.rows > 0 {
         let start: Position = section.origin.moved(down: -1)

@@ -5,20 +5,23 @@ internal import PBFT
 extension StatusGroup {
   /// Summaries of the group's message counts and senders, longest first.
   var texts: [String] {
-    let names: String = (statuses + answers == 0 ? owners : senders).map(\.description).joined(
-      separator: " ")
-    let responses: String = pluralised(answers, "response")
-    switch (statuses, answers) {
+    let names: String = (statusCount + answerCount == 0 ? timerOwners : senders).map(\.description)
+      .joined(
+        separator: " ")
+    let responses: String = pluralised(answerCount, "response")
+    switch (statusCount, answerCount) {
     case (0, 0): return ["\(count) resend timers at \(names)", "\(count) resend timers", "timers"]
-    case (_, 0): return ["\(statuses) STATUS from \(names)", "\(statuses) STATUS", "\(statuses) S"]
+    case (_, 0):
+      return ["\(statusCount) STATUS from \(names)", "\(statusCount) STATUS", "\(statusCount) S"]
     case (0, _):
       return [
-        "\(responses) to STATUS from \(names)", "\(responses) to STATUS", responses, "+\(answers)",
+        "\(responses) to STATUS from \(names)", "\(responses) to STATUS", responses,
+        "+\(answerCount)",
       ]
     default:
       return [
-        "\(statuses) STATUS, \(responses) from \(names)", "\(statuses) STATUS, \(responses)",
-        "\(statuses) STATUS +\(answers)", "\(statuses) S +\(answers)",
+        "\(statusCount) STATUS, \(responses) from \(names)", "\(statusCount) STATUS, \(responses)",
+        "\(statusCount) STATUS +\(answerCount)", "\(statusCount) S +\(answerCount)",
       ]
     }
   }

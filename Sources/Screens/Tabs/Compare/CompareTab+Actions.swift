@@ -12,9 +12,9 @@ enum CompareAction: TabAction {
     let count = tab.mirroredSimulations.count + 1
     switch self {
     case .move(let distance):
-      tab.choice = (tab.choice + distance + count) % count
-    case .choose(let place): tab.choice = place
-    case .open: tab.isOpened.toggle()
+      tab.selectedIndex = (tab.selectedIndex + distance + count) % count
+    case .choose(let index): tab.selectedIndex = index
+    case .open: tab.isExpanded.toggle()
     }
   }
 }
@@ -22,22 +22,22 @@ enum CompareAction: TabAction {
 extension CompareTab {
   /// The scene of another protocol, if one is shown in full.
   func openedScene(in scene: Scene) -> Scene? {
-    guard isOpened, mirroredSimulations.indices.contains(choice - 1) else { return nil }
-    let history: History = mirroredSimulations[choice - 1].history
-    return Scene(scene, showing: (history, logs[choice - 1], history.previousWorld))
+    guard isExpanded, mirroredSimulations.indices.contains(selectedIndex - 1) else { return nil }
+    let history: History = mirroredSimulations[selectedIndex - 1].history
+    return Scene(scene, showing: (history, logs[selectedIndex - 1], history.previousWorld))
   }
 
   /// The other protocols that have violated an invariant; empty while one protocol is shown in
   /// full.
   var violatedProtocols: [ReplicationProtocol] {
-    !isOpened
+    !isExpanded
       ? mirroredSimulations.filter { !$0.world.violations.isEmpty }.map(\.protocol) : []
   }
 
   /// Returns an error message if the action is blocked because another protocol is shown in full,
   /// which is read-only.
-  func refusal(of action: Action) -> String? {
-    guard isOpened, choice > 0 else { return nil }
+  func rejection(of action: Action) -> String? {
+    guard isExpanded, selectedIndex > 0 else { return nil }
     let inspects: Bool =
       switch action {
       case .focus, .actions, .state, .why, .watchExpressions, .compare, .faults, .zoom: true
@@ -51,13 +51,14 @@ extension CompareTab {
   mutating func synchronise(with scene: Scene) {
     guard scene.world.supports(.inspection) else { return mirroredSimulations = [] }
     // The protocols that the scenario names, or else all others.
-    let named: [ReplicationProtocol] = scene.lesson?.scenario.otherProtocols ?? []
+    let namedProtocols: [ReplicationProtocol] = scene.lesson?.scenario.otherProtocols ?? []
     let others: [ReplicationProtocol] =
-      named.isEmpty ? ReplicationProtocol.allCases.filter { $0 != scene.settings.protocol } : named
-    let wanted = others.map(scene.world.configuration.playing)
-    if mirroredSimulations.map(\.configuration) != wanted {
-      mirroredSimulations = wanted.map(MirroredSimulation.init)
-      logs = wanted.map { _ in MessageLog() }
+      namedProtocols.isEmpty
+      ? ReplicationProtocol.allCases.filter { $0 != scene.settings.protocol } : namedProtocols
+    let configurations = others.map(scene.world.configuration.adapted)
+    if mirroredSimulations.map(\.configuration) != configurations {
+      mirroredSimulations = configurations.map(MirroredSimulation.init)
+      logs = configurations.map { _ in MessageLog() }
     }
     for index in mirroredSimulations.indices {
       let restarts = mirroredSimulations[index].restarts

@@ -11,49 +11,51 @@ struct CompareDrawing: Drawing {
   let tab: CompareTab
 
   func parts(_ bodyLayout: BodyLayout) -> [ScreenPart] {
-    if tab.isOpened {
+    if tab.isExpanded {
       let parts: [ScreenPart] = ClusterDrawing(scene: scene).parts(bodyLayout)
-      return tab.choice == 0 ? parts : parts.map(\.withoutClicks)
+      return tab.selectedIndex == 0 ? parts : parts.map(\.withoutClicks)
     }
     let scenes: [Scene] = comparedScenes
     // If any protocol has a conflict, every column shows that sequence number.
     let conflict: SequenceNumber? = scenes.lazy.compactMap(\.world.sequenceInConflict).first
-    return zip(bodyLayout.above.columns(scenes.count), scenes.indices).map { region, place in
+    return zip(bodyLayout.tabArea.columns(scenes.count), scenes.indices).map { region, index in
       ScreenPart(
-        scenes[place].world.protocolName, region,
-        click: { _ in .action(.onTab(CompareAction.choose(place))) }
+        scenes[index].world.protocolName, region,
+        click: { _ in .action(.onTab(CompareAction.choose(index))) }
       ) {
-        CompareDrawing(scene: scenes[place], tab: tab).drawColumn(
-          &$0, region, besideColumn(scenes[place], place, rows: 0), conflict,
-          isChosen: place == tab.choice)
+        CompareDrawing(scene: scenes[index], tab: tab).drawColumn(
+          &$0, region, comparedColumn(scenes[index], index, rows: 0), conflict,
+          isChosen: index == tab.selectedIndex)
       }
     }
   }
 
   /// The columns as text tables, for plain mode.
   var compareTabColumns: [TextTable] {
-    comparedScenes.enumerated().map { besideColumn($1, $0, rows: 8).table }
+    comparedScenes.enumerated().map { comparedColumn($1, $0, rows: 8).table }
   }
 
   /// A scene for each protocol, starting with the main simulation.
   var comparedScenes: [Scene] {
     // Give each request the same label in all columns, even in a protocol that has not seen the
     // request yet.
-    var letters: DigestList = formatter.digests
-    for digest in tab.mirroredSimulations.flatMap({ $0.world.letters.suffix(26) }) {
-      letters.insert(digest)
+    var requestLabels: DigestList = formatter.digests
+    for digest in tab.mirroredSimulations.flatMap({ $0.world.requestLabels.suffix(26) }) {
+      requestLabels.insert(digest)
     }
-    return [Scene(scene, letters: letters)]
+    return [Scene(scene, requestLabels: requestLabels)]
       + zip(tab.mirroredSimulations, tab.logs).map {
-        Scene(scene, showing: ($0.history, $1, nil), letters: letters)
+        Scene(scene, showing: ($0.history, $1, nil), requestLabels: requestLabels)
       }
   }
 
-  private func besideColumn(_ scene: Scene, _ place: Int, rows: Int) -> ComparedColumn {
-    let foreign: MirroredSimulation.InapplicableCommand? =
-      place == 0 ? nil : tab.mirroredSimulations[place - 1].foreign.last
+  private func comparedColumn(_ scene: Scene, _ index: Int, rows: Int) -> ComparedColumn {
+    let inapplicableCommand: MirroredSimulation.InapplicableCommand? =
+      index == 0 ? nil : tab.mirroredSimulations[index - 1].inapplicableCommands.last
     return scene.formatter.column(
-      of: scene.world, foreign: foreign?.step == world.step ? foreign : nil, last: rows)
+      of: scene.world,
+      inapplicableCommand: inapplicableCommand?.step == world.step ? inapplicableCommand : nil,
+      last: rows)
   }
 
   private func drawColumn(
@@ -88,17 +90,20 @@ struct CompareDrawing: Drawing {
     for (kind, remark) in column.remarks {
       let isAlarming: Bool =
         kind == .safety && world.gravestViolation != nil
-        || kind == .guarantee && world.guarantee.isVoid
-      let more: [[Span]] = [Span(remark, isAlarming ? .fault : .plain)].wrapped(
+        || kind == .guarantee && world.guarantee.exceedsTolerance
+      let remarkLines: [[Span]] = [Span(remark, isAlarming ? .fault : .plain)].wrapped(
         width: inside.columns)
-      let needed: Int = (isAlarming || kind == .inapplicableCommand ? 1 : 2) * diagram.nodes.count
-      if kind == .safety || lines.count + more.count + needed <= inside.rows { lines += more }
+      let diagramRows: Int =
+        (isAlarming || kind == .inapplicableCommand ? 1 : 2) * diagram.nodes.count
+      if kind == .safety || lines.count + remarkLines.count + diagramRows <= inside.rows {
+        lines += remarkLines
+      }
     }
     scene.put(&buffer, lines, in: inside)
-    let rest: Region = inside.inset(top: lines.count)
-    guard rest.rows >= 3 else { return }
+    let diagramArea: Region = inside.inset(top: lines.count)
+    guard diagramArea.rows >= 3 else { return }
     drawing.drawDiagram(
-      &buffer, diagram, DiagramLayout(rest, diagram, nameWidth: 6, selected: ReplicaID(0)))
+      &buffer, diagram, DiagramLayout(diagramArea, diagram, nameWidth: 6, selected: ReplicaID(0)))
   }
 
   /// Returns lines that show each replica's request and phase, or only its request if space is
@@ -109,21 +114,22 @@ struct CompareDrawing: Drawing {
     let cells: [[Span]] = world.machines.map { id in
       let title: Span = scene.title(id, width: world.isCrashed(id) ? width - 1 : min(5, width - 1))
       let name: Span = id == scene.replica ? Span(title.text, title.style.reverse) : title
-      let start: [Span] = [name, Span("".left(max(5 - name.columns, 1)))]
+      let start: [Span] = [name, Span("".leftAligned(max(5 - name.columns, 1)))]
       let phase: [Span] = scene.phaseLine(n, at: id, width: 14)
-      let numbered: [[Span]] = ["seq \(n.number) ", "\(n.number) ", ""].filter {
+      let phasesWithSequence: [[Span]] = ["seq \(n.number) ", "\(n.number) ", ""].filter {
         $0.columns + 19 <= width
       }.map { [Span($0)] + phase }
       let states: [[Span]] =
         world.isCrashed(id)
-        ? [] : numbered + [phase, [scene.badge(world.progress(of: n, at: id), padded: false)]]
+        ? []
+        : phasesWithSequence + [phase, [scene.badge(world.progress(of: n, at: id), padded: false)]]
       let summary: ReplicaSummary = world.summary(of: id)
       let roles: [[Span]] =
         summary.isActive || world.isCrashed(id)
         ? [] : [[Span(summary.role, Style(.viewChange, .bold))]]
       let cell: [Span] = fitting(
         perRow == 1 ? width : width - 1, (roles + states).map { start + $0 } + [[name]])
-      return cell + [Span("".left(width - cell.columns))]
+      return cell + [Span("".leftAligned(width - cell.columns))]
     }
     return stride(from: 0, to: cells.count, by: perRow).map {
       Array(cells[$0...].prefix(perRow).joined())

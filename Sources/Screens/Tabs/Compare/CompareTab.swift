@@ -10,9 +10,9 @@ struct CompareTab: TabDefinition {
   /// The message log of each mirrored simulation, used to draw its diagram.
   var logs: [MessageLog] = []
   /// The index of the selected column; 0 is the main simulation, which the other tabs show.
-  var choice = 0
+  var selectedIndex = 0
   /// Whether the selected protocol's cluster fills the tab.
-  var isOpened = false
+  var isExpanded = false
 
   static let title = "Compare"
   static let word: String = "beside"
@@ -32,8 +32,8 @@ struct CompareTab: TabDefinition {
   static let queries: [TabQuery] = ["compare", "beside"].map { name in
     query(
       name, name == "compare" ? "show the same scenario in each protocol" : "the same as compare"
-    ) { tab, context, rest in
-      guard rest.isEmpty else { return nil }
+    ) { tab, context, arguments in
+      guard arguments.isEmpty else { return nil }
       tab.synchronise(with: context.scene)
       return CompareDrawing(scene: context.scene, tab: tab).compareTabColumns.flatMap(\.plainLines)
     }
@@ -46,8 +46,8 @@ struct CompareTab: TabDefinition {
   }
 
   mutating func handleEscape(_ context: inout ActionContext) -> Bool {
-    guard isOpened else { return false }
-    isOpened = false
+    guard isExpanded else { return false }
+    isExpanded = false
     return true
   }
 

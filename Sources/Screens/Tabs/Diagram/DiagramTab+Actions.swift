@@ -11,11 +11,13 @@ enum DiagramAction: TabAction {
     case .switchAxis:
       context.display.diagramAxis = context.display.diagramAxis == .phases ? .time : .phases
     case .move(let distance):
-      let drawing: DiagramDrawing = DiagramDrawing(scene: context.scene, chosen: tab.subject)
+      let drawing: DiagramDrawing = DiagramDrawing(
+        scene: context.scene, selectedSubject: tab.subject)
       let index: DiagramIndex = drawing.diagramIndex
-      let place: Int = (index.subjects.firstIndex(of: drawing.shownDiagram.subject) ?? 0) + distance
-      if index.subjects.indices.contains(place) {
-        tab.subject = index.subjects[place]
+      let newIndex: Int =
+        (index.subjects.firstIndex(of: drawing.shownDiagram.subject) ?? 0) + distance
+      if index.subjects.indices.contains(newIndex) {
+        tab.subject = index.subjects[newIndex]
       } else if distance > 0 {
         tab.subject = nil
         context.notice = Notice("this is the latest diagram; now following the run")
@@ -45,7 +47,7 @@ extension DiagramDrawing {
   var shownDiagram: MessageDiagram {
     let index: DiagramIndex = diagramIndex
     let subject: MessageDiagram.Subject? =
-      index.subjects.first { $0 == chosen } ?? index.current
+      index.subjects.first { $0 == selectedSubject } ?? index.current
     return index.diagram(
       of: subject ?? .sequence(world.sequenceInProgress, world.summary(of: scene.replica).view),
       in: world

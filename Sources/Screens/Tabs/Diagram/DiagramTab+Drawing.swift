@@ -10,24 +10,26 @@ struct DiagramLayout {
   /// The nodes that fit in the diagram, from top to bottom.
   let nodes: [Principal]
   /// The number of rows between the timelines of two replicas; clients are one row apart.
-  let pitch: Int
-  private let closeLines: Int
+  let rowSpacing: Int
+  private let extraClientRows: Int
 
   init(_ region: Region, _ diagram: MessageDiagram, nameWidth: Int, selected: ReplicaID) {
     let (top, body): (Region, Region) = region.split(
       top: region.rows > diagram.nodes.count || nameWidth > 6 ? 1 : 0)
     heading = top.inset(left: nameWidth)
     (names, plot) = body.split(left: nameWidth)
-    var shown: [Principal] = Array(diagram.nodes.prefix(body.rows))
-    if !shown.isEmpty, !shown.contains(.replica(selected)) {
-      shown[shown.count - 1] = .replica(selected)
+    var visibleNodes: [Principal] = Array(diagram.nodes.prefix(body.rows))
+    if !visibleNodes.isEmpty, !visibleNodes.contains(.replica(selected)) {
+      visibleNodes[visibleNodes.count - 1] = .replica(selected)
     }
-    nodes = shown
-    closeLines = max(shown.count { if case .client = $0 { true } else { false } } - 1, 0)
+    nodes = visibleNodes
+    extraClientRows = max(
+      visibleNodes.count { if case .client = $0 { true } else { false } } - 1, 0)
     // With a wide name column, reserve a row for the phase below the last name.
-    pitch = min(
+    rowSpacing = min(
       max(
-        (body.rows - closeLines - (nameWidth > 6 ? 2 : 1)) / max(shown.count - closeLines - 1, 1), 1
+        (body.rows - extraClientRows - (nameWidth > 6 ? 2 : 1))
+          / max(visibleNodes.count - extraClientRows - 1, 1), 1
       ), 8)
   }
 
@@ -37,7 +39,7 @@ struct DiagramLayout {
 
   func y(_ node: Principal) -> Int? {
     nodes.firstIndex(of: node).map {
-      plot.y + min($0, closeLines) + max($0 - closeLines, 0) * pitch
+      plot.y + min($0, extraClientRows) + max($0 - extraClientRows, 0) * rowSpacing
     }
   }
 }
@@ -46,11 +48,11 @@ struct DiagramLayout {
 struct DiagramDrawing: Drawing {
   let scene: Scene
   /// The request or view change that the user selected; nil shows the current one.
-  var chosen: MessageDiagram.Subject?
+  var selectedSubject: MessageDiagram.Subject?
 
   func part(_ name: String, _ region: Region) -> ScreenPart {
     let (caption, area): (Region, Region) = region.inset(horizontally: 1).split(bottom: 1)
-    func places(_ diagram: MessageDiagram) -> DiagramLayout {
+    func makeLayout(_ diagram: MessageDiagram) -> DiagramLayout {
       let isDense: Bool = 2 * diagram.nodes.count >= area.rows
       return DiagramLayout(
         area, diagram, nameWidth: area.columns < 70 ? 7 : isDense ? 21 : 17, selected: scene.replica
@@ -60,33 +62,33 @@ struct DiagramDrawing: Drawing {
       name, region,
       click: { position in
         let diagram: MessageDiagram = shownDiagram
-        let places: DiagramLayout = places(diagram)
+        let layout: DiagramLayout = makeLayout(diagram)
         let arrow: MessageDiagram.Arrow? = diagram.arrows.last {
-          $0.fate.isPending
-            && head(of: $0, diagram, places).map {
+          $0.status.isPending
+            && head(of: $0, diagram, layout).map {
               $0.y == position.y && abs($0.x - position.x) <= 1
             } == true
         }
         if let arrow { return .message(arrow.id) }
-        return world.machines.first { places.y(.replica($0)) == position.y }.map(
+        return world.machines.first { layout.y(.replica($0)) == position.y }.map(
           ClickTarget.replica)
       }
     ) { buffer in
       let diagram: MessageDiagram = shownDiagram
-      let places: DiagramLayout = places(diagram)
-      drawDiagram(&buffer, diagram, places)
+      let layout: DiagramLayout = makeLayout(diagram)
+      drawDiagram(&buffer, diagram, layout)
       // Draw the request's cost below the last timeline if a row is free there, and otherwise in
       // the caption.
-      let plot: Region = places.plot
-      let lastLine: Int = places.nodes.compactMap(places.y).max() ?? plot.y
+      let plot: Region = layout.plot
+      let lastLine: Int = layout.nodes.compactMap(layout.y).max() ?? plot.y
       let costs: [String] = scene.tab == .diagram ? costSummaries(diagram) : []
-      let hasRow: Bool = lastLine < plot.endY - 1
-      if hasRow, !costs.isEmpty {
+      let hasFreeRow: Bool = lastLine < plot.endY - 1
+      if hasFreeRow, !costs.isEmpty {
         scene.put(
           &buffer, [[Span(fitting(plot.columns, costs), .label)]], in: plot.row(plot.rows - 1))
       }
-      var line: [Span] = diagramCaption(diagram, places, width: caption.columns)
-      if !hasRow {
+      var line: [Span] = diagramCaption(diagram, layout, width: caption.columns)
+      if !hasFreeRow {
         let texts: [String] = costs.map { "   " + $0 } + [""]
         line.append(Span(fitting(caption.columns - line.columns, texts), .label))
       }
@@ -110,13 +112,13 @@ struct DiagramDrawing: Drawing {
     return cost.summaries.map { requests.count > 1 ? "\(request): \($0)" : $0 }
   }
 
-  func drawDiagram(_ buffer: inout CellBuffer, _ diagram: MessageDiagram, _ places: DiagramLayout) {
-    guard places.plot.columns > diagram.columns.count else { return }
+  func drawDiagram(_ buffer: inout CellBuffer, _ diagram: MessageDiagram, _ layout: DiagramLayout) {
+    guard layout.plot.columns > diagram.columns.count else { return }
     let n: SequenceNumber? = if case .sequence(let n, _) = diagram.subject { n } else { nil }
-    for node in places.nodes {
-      guard let y = places.y(node) else { continue }
-      let area: Region = places.names.inset(top: y - places.names.y, right: 1).split(
-        top: places.pitch
+    for node in layout.nodes {
+      guard let y = layout.y(node) else { continue }
+      let area: Region = layout.names.inset(top: y - layout.names.y, right: 1).split(
+        top: layout.rowSpacing
       ).top
       var line: Unicode.Scalar = glyphs.light.horizontal
       if case .replica(let id) = node {
@@ -126,11 +128,11 @@ struct DiagramDrawing: Drawing {
         scene.put(&buffer, [[Span("\(node)", Style(.client, .bold))]], in: area)
       }
       buffer.horizontalLine(
-        at: Position(x: places.plot.x, y: area.y), length: places.plot.columns, glyph: line,
+        at: Position(x: layout.plot.x, y: area.y), length: layout.plot.columns, glyph: line,
         style: Style(.frame))
     }
-    if places.heading.rows > 0 { drawHeadings(&buffer, diagram, places) }
-    drawArrows(&buffer, diagram, places)
+    if layout.heading.rows > 0 { drawHeadings(&buffer, diagram, layout) }
+    drawArrows(&buffer, diagram, layout)
   }
 
   /// Returns a replica's name and, if it fits, its phase, or its view when the diagram has no
@@ -145,11 +147,13 @@ struct DiagramDrawing: Drawing {
       ]
     }
     let width: Int = size.rows > 1 ? size.columns : size.columns - 6
-    let phase: [Span] = scene.phaseLine(n ?? scene.discussedSequence, at: id, width: width)
+    let phase: [Span] = scene.phaseLine(n ?? scene.focusedSequence, at: id, width: width)
     let state: [Span] = n == nil ? [scene.viewLabel(id, width: width)] : phase
     let name: Span = scene.nameLabel(id, width: size.rows > 1 ? size.columns : 5)
     guard size.rows > 1 else {
-      return [fitting(size.columns, [[name, Span("".left(6 - name.columns))] + state, [name]])]
+      return [
+        fitting(size.columns, [[name, Span("".leftAligned(6 - name.columns))] + state, [name]])
+      ]
     }
     return [[name], state]
       + (n.map {
@@ -159,7 +163,7 @@ struct DiagramDrawing: Drawing {
   }
 
   private func drawHeadings(
-    _ buffer: inout CellBuffer, _ diagram: MessageDiagram, _ places: DiagramLayout
+    _ buffer: inout CellBuffer, _ diagram: MessageDiagram, _ layout: DiagramLayout
   ) {
     // In a conflict, colours identify the requests, so the headings are not coloured.
     let names: [String] = formatter.headings(of: diagram)
@@ -184,22 +188,22 @@ struct DiagramDrawing: Drawing {
       }
     } else if let last = diagram.arrows.last,
       let index = diagram.column(of: last.message),
-      headings.reduce(0, { $0 + $1.span.columns + 1 }) > places.plot.columns
+      headings.reduce(0, { $0 + $1.span.columns + 1 }) > layout.plot.columns
     {
       // Not all headings fit, and a partial set would look complete, so name only the latest phase.
       headings = [headings[index]]
     }
-    var row: LabelPlacer = LabelPlacer(places.heading, obstacles: [])
+    var row: LabelPlacer = LabelPlacer(layout.heading, obstacles: [])
     for (position, span) in headings {
-      let cell: Position = Position(x: places.x(position), y: places.heading.y)
-      if let place = row.claim(width: span.columns, over: cell, lead: 0.5) {
-        buffer.put([span], at: place.origin)
+      let cell: Position = Position(x: layout.x(position), y: layout.heading.y)
+      if let labelRegion = row.claim(width: span.columns, over: cell, lead: 0.5) {
+        buffer.put([span], at: labelRegion.origin)
       }
     }
   }
 
   /// Returns the diagram's title, followed by a legend for any special marks that it contains.
-  private func diagramCaption(_ diagram: MessageDiagram, _ places: DiagramLayout, width: Int)
+  private func diagramCaption(_ diagram: MessageDiagram, _ layout: DiagramLayout, width: Int)
     -> [Span]
   {
     var items: [[Span]] = [[Span(formatter.title(of: diagram), .plain.bold)]]
@@ -220,21 +224,23 @@ struct DiagramDrawing: Drawing {
         Span(Scene.digestReplyMark, Style(.client, .bold)), Span(" = digest reply", .quiet),
       ])
     }
-    for (mark, word) in Self.markedFates
-    where diagram.arrows.contains(where: { $0.fate.mark == mark }) {
+    for (mark, word) in Self.markedStatuses
+    where diagram.arrows.contains(where: { $0.status.category == mark }) {
       items.append([
         Span(text(scene.glyph(of: mark)), scene.style(of: mark, .plain)),
         Span(" = \(word) message", .quiet),
       ])
     }
-    if diagram.arrows.contains(where: { $0.fate.mark == .onItsWay }) {
+    if diagram.arrows.contains(where: { $0.status.category == .inFlight }) {
       items.append([Span(text(glyphs.delivery.travelling)), Span(" = in flight", .quiet)])
     }
-    if showsOwnVotesOnly { items.append([Span("only votes to or from \(scene.replica)", .quiet)]) }
-    if places.nodes.count < diagram.nodes.count {
+    if showsOnlySelectedReplicaVotes {
+      items.append([Span("only votes to or from \(scene.replica)", .quiet)])
+    }
+    if layout.nodes.count < diagram.nodes.count {
       items.append([
         Span(
-          "\(diagram.nodes.count - places.nodes.count) more replicas: \(scene.key(.nextPane)) selects",
+          "\(diagram.nodes.count - layout.nodes.count) more replicas: \(scene.key(.nextPane)) selects",
           .quiet)
       ])
     }
@@ -267,45 +273,49 @@ struct DiagramDrawing: Drawing {
   /// Describes arrows that share a message type and a sender in one line; nil if there are none.
   private func line(of arrows: [MessageDiagram.Arrow], in diagram: MessageDiagram) -> String? {
     guard let first = arrows.first else { return nil }
-    let ends: [String] = arrows.map { arrow in
-      let fate: String =
-        Self.markedFates.first { $0.mark == arrow.fate.mark }?.word
-        ?? (arrow.fate.hasArrived ? "arrived" : "in flight")
-      let side: String = diagram.side(of: arrow).map { " " + scene.letter($0) } ?? ""
-      return "\(side)\(arrow.message.qualifier) to \(arrow.to) \(fate)"
+    let recipientTexts: [String] = arrows.map { arrow in
+      let status: String =
+        Self.markedStatuses.first { $0.mark == arrow.status.category }?.word
+        ?? (arrow.status.hasArrived ? "arrived" : "in flight")
+      let requestLabel: String =
+        diagram.competingDigest(of: arrow).map { " " + scene.requestLabel($0) } ?? ""
+      return "\(requestLabel)\(arrow.message.qualifier) to \(arrow.to) \(status)"
     }
-    return "\(first.message.kind.rawValue) from \(first.from):" + ends.joined(separator: ",")
+    return "\(first.message.kind.rawValue) from \(first.from):"
+      + recipientTexts.joined(separator: ",")
   }
 }
 
 /// Draws the arrows of a diagram.
 extension DiagramDrawing {
   /// The delivery statuses that have their own symbol, each with its word in the legend.
-  static let markedFates: [(mark: DeliveryStatus.Category, word: String)] = [
-    (.lost, "lost"), (.refused, "rejected"), (.held, "held"),
+  static let markedStatuses: [(mark: DeliveryStatus.Category, word: String)] = [
+    (.lost, "lost"), (.rejected, "rejected"), (.held, "held"),
   ]
 
   /// Whether only the selected replica's votes are drawn, because all-to-all arrows would fill the
   /// column in a large cluster.
-  var showsOwnVotesOnly: Bool { scene.machineCount > 5 && world.supports(.certificates) }
+  var showsOnlySelectedReplicaVotes: Bool {
+    scene.machineCount > 5 && world.supports(.certificates)
+  }
 
   /// Returns the full line segment of an arrow; nil if the arrow is not drawn.
   private func segment(
-    of arrow: MessageDiagram.Arrow, _ diagram: MessageDiagram, _ places: DiagramLayout
+    of arrow: MessageDiagram.Arrow, _ diagram: MessageDiagram, _ layout: DiagramLayout
   ) -> Segment? {
-    let own: Principal = .replica(scene.replica)
+    let selectedNode: Principal = .replica(scene.replica)
     let isHidden: Bool =
-      showsOwnVotesOnly && arrow.from != own && arrow.to != own
+      showsOnlySelectedReplicaVotes && arrow.from != selectedNode && arrow.to != selectedNode
       && [.prepare, .commit, .checkpoint, .viewChange].contains(arrow.message.kind)
-    guard arrow.sent <= scene.now, !isHidden, let top = places.y(arrow.from),
-      let bottom = places.y(arrow.to)
+    guard arrow.sendTime <= scene.now, !isHidden, let top = layout.y(arrow.from),
+      let bottom = layout.y(arrow.to)
     else { return nil }
     let span: ClosedRange<Double> = diagram.span(of: arrow, on: display.diagramAxis)
-    let start: Int = places.x(span.lowerBound)
+    let start: Int = layout.x(span.lowerBound)
     // End one cell early, so that the arrowhead does not overlap the arrows that start next.
     return Segment(
       from: Position(x: start, y: top),
-      to: Position(x: max(places.x(span.upperBound) - 1, start), y: bottom))
+      to: Position(x: max(layout.x(span.upperBound) - 1, start), y: bottom))
   }
 
   /// Returns the fraction of an arrow to draw, with a minimum so that a message just sent is
@@ -315,42 +325,45 @@ extension DiagramDrawing {
   }
 
   private func head(
-    of arrow: MessageDiagram.Arrow, _ diagram: MessageDiagram, _ places: DiagramLayout
+    of arrow: MessageDiagram.Arrow, _ diagram: MessageDiagram, _ layout: DiagramLayout
   ) -> Position? {
-    segment(of: arrow, diagram, places)?.cell(at: extent(of: arrow))
+    segment(of: arrow, diagram, layout)?.cell(at: extent(of: arrow))
   }
 
-  func drawArrows(_ buffer: inout CellBuffer, _ diagram: MessageDiagram, _ places: DiagramLayout) {
+  func drawArrows(_ buffer: inout CellBuffer, _ diagram: MessageDiagram, _ layout: DiagramLayout) {
     // Marks are drawn on top of all lines, in ascending order of rank.
     var marks: [(rank: Int, cell: Position, span: Span)] = []
     // Where lines cross, the last one drawn colours the cell. Draw the conflicting request last,
     // and tentative replies after the COMMITs that share their column.
     func isOnTop(_ arrow: MessageDiagram.Arrow) -> Bool {
-      diagram.isRival(arrow) || arrow.message.replyKind == .tentative
+      diagram.isConflicting(arrow) || arrow.message.replyKind == .tentative
     }
-    let selected: Int? = scene.tab == .compare ? nil : scene.listedCopy?.id
+    let selected: Int? = scene.tab == .compare ? nil : scene.selectedInFlightMessage?.id
     for arrow in diagram.arrows.filter({ !isOnTop($0) }) + diagram.arrows.filter(isOnTop) {
-      guard let segment = segment(of: arrow, diagram, places) else { continue }
-      let side: Digest? = diagram.side(of: arrow)
-      let (fate, extent): (DeliveryStatus.Category, Double) = (arrow.fate.mark, extent(of: arrow))
-      let colour: Style = side.map { Style(scene.role(of: $0)) } ?? scene.style(arrow.message)
+      guard let segment = segment(of: arrow, diagram, layout) else { continue }
+      let conflictingDigest: Digest? = diagram.competingDigest(of: arrow)
+      let (status, extent): (DeliveryStatus.Category, Double) = (
+        arrow.status.category, extent(of: arrow)
+      )
+      let colour: Style =
+        conflictingDigest.map { Style(scene.role(of: $0)) } ?? scene.style(arrow.message)
       let pattern: Segment.Pattern =
-        fate == .lost ? .dotted : diagram.isRival(arrow) ? .dashed : .solid
+        status == .lost ? .dotted : diagram.isConflicting(arrow) ? .dashed : .solid
       buffer.draw(
-        segment, part: 0...extent, pattern, style: fate == .refused ? .fault : colour,
+        segment, part: 0...extent, pattern, style: status == .rejected ? .fault : colour,
         isASCII: glyphs.isASCII)
       marks.append((1, segment.start, Span(text(glyphs.received), colour)))
       if case .reply(let reply) = arrow.message, reply.isDigest {
         marks.append((3, segment.start, Span(Scene.digestReplyMark, colour.bold)))
       }
-      if fate == .lost || fate == .held || fate == .refused {
+      if status == .lost || status == .held || status == .rejected {
         // Draw a rejection mark short of the arrowhead's cell, which accepted messages may share.
         marks.append(
           (
-            4, segment.cell(at: fate == .refused ? 0.85 * extent : extent),
-            Span(text(scene.glyph(of: fate)), scene.style(of: fate, colour))
+            4, segment.cell(at: status == .rejected ? 0.85 * extent : extent),
+            Span(text(scene.glyph(of: status)), scene.style(of: status, colour))
           ))
-      } else if extent == 1, arrow.fate.hasArrived {
+      } else if extent == 1, arrow.status.hasArrived {
         let differs: Bool = arrow.isVoteForOtherRequest
         marks.append(
           (
@@ -367,12 +380,12 @@ extension DiagramDrawing {
             Span(text(glyphs.delivery.travelling), Style(.focus, .reverse))
           ))
       }
-      if let side, arrow.message.kind.role(in: settings.protocol) == .propose {
-        marks.append((3, segment.cell(at: extent), scene.badge(side, padded: false)))
+      if let conflictingDigest, arrow.message.kind.role(in: settings.protocol) == .propose {
+        marks.append((3, segment.cell(at: extent), scene.badge(conflictingDigest, padded: false)))
       }
     }
     for mark in marks.sorted(by: { $0.rank < $1.rank })
-    where mark.cell.x + mark.span.columns <= places.plot.endX {
+    where mark.cell.x + mark.span.columns <= layout.plot.endX {
       buffer.put([mark.span], at: mark.cell)
     }
   }

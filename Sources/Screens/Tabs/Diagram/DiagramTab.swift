@@ -28,10 +28,11 @@ struct DiagramTab: TabDefinition {
     query(
       "diagram", as: "diagram [2]",
       "list the messages of the current request or view change, or of a sequence number"
-    ) { tab, context, rest in
-      let drawing: DiagramDrawing = DiagramDrawing(scene: context.scene, chosen: tab.subject)
-      guard !rest.isEmpty else { return drawing.lines(of: drawing.shownDiagram) }
-      return rest.firstNumber.map {
+    ) { tab, context, arguments in
+      let drawing: DiagramDrawing = DiagramDrawing(
+        scene: context.scene, selectedSubject: tab.subject)
+      guard !arguments.isEmpty else { return drawing.lines(of: drawing.shownDiagram) }
+      return arguments.firstNumber.map {
         drawing.diagram(of: SequenceNumber($0)).map(drawing.lines(of:)) ?? [
           "no recent message is about seq \($0)"
         ]
@@ -42,10 +43,10 @@ struct DiagramTab: TabDefinition {
   static let listsMessages: Bool = true
   static let messageHint: String = "click an arrow, or press Tab until the messages are listed"
 
-  func selection(in scene: Scene) -> SelectedItem { scene.replicaOrListedCopy }
+  func selection(in scene: Scene) -> SelectedItem { scene.selectedReplicaOrMessage }
 
   func parts(_ scene: Scene, _ bodyLayout: BodyLayout) -> [ScreenPart] {
-    [DiagramDrawing(scene: scene, chosen: subject).part("page", bodyLayout.rest)]
+    [DiagramDrawing(scene: scene, selectedSubject: subject).part("page", bodyLayout.tabContent)]
       + InFlightDrawing(scene: scene).parts(bodyLayout)
   }
 

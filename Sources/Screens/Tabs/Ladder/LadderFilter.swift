@@ -18,14 +18,16 @@ package struct LadderFilter: Hashable, Sendable {
       (Message.Kind.allCases + Message.Kind.optional).uniqued().map(Kind.message) + [.events]
 
     var name: String { if case .message(let kind) = self { kind.rawValue } else { "events" } }
-    var short: String { if case .message(let kind) = self { kind.short } else { "events" } }
+    var shortName: String {
+      if case .message(let kind) = self { kind.abbreviation } else { "events" }
+    }
   }
 
   /// The kinds of rows to show; an empty set shows all kinds.
   package internal(set) var kinds: Set<Kind> = []
   /// The nodes whose sent messages, received messages and events are shown; an empty set shows all
   /// nodes.
-  package internal(set) var places: Set<Principal> = []
+  package internal(set) var nodes: Set<Principal> = []
   package internal(set) var sequence: SequenceNumber?
   package internal(set) var view: View?
 
@@ -34,9 +36,10 @@ package struct LadderFilter: Hashable, Sendable {
 
   func matches(_ diagramRow: SequenceDiagramRow) -> Bool {
     if !kinds.isEmpty, !kinds.contains(diagramRow.kind) { return false }
-    if !places.isEmpty {
-      let isThere = diagramRow.from.map(places.contains) ?? false
-      guard isThere || diagramRow.copies.contains(where: { places.contains($0.to) }) else {
+    if !nodes.isEmpty {
+      let isFromSelectedNode = diagramRow.from.map(nodes.contains) ?? false
+      guard isFromSelectedNode || diagramRow.copies.contains(where: { nodes.contains($0.to) })
+      else {
         return false
       }
     }
@@ -45,14 +48,14 @@ package struct LadderFilter: Hashable, Sendable {
   }
 
   /// Describes the filter in words, such as `PREPARE, COMMIT for seq 2 in view 1 at R3`.
-  func text(in known: ReplicationProtocol) -> String {
-    let chosen: [Kind] = Kind.all.filter(kinds.contains)
-    let names: [String] = chosen.map { chosen.count > 3 ? $0.short : $0.name }
+  func text(in replicationProtocol: ReplicationProtocol) -> String {
+    let selectedKinds: [Kind] = Kind.all.filter(kinds.contains)
+    let names: [String] = selectedKinds.map { selectedKinds.count > 3 ? $0.shortName : $0.name }
     var words: [String] = names.isEmpty ? [] : [names.joined(separator: ", ")]
     if let sequence { words += [kinds.isEmpty ? sequence.label : "for \(sequence.label)"] }
-    if let view { words += ["in \(known.terms.view) \(view.name)"] }
-    if !places.isEmpty {
-      words.append("at " + places.sorted().map(\.description).joined(separator: " or "))
+    if let view { words += ["in \(replicationProtocol.terms.view) \(view.name)"] }
+    if !nodes.isEmpty {
+      words.append("at " + nodes.sorted().map(\.description).joined(separator: " or "))
     }
     return words.joined(separator: " ")
   }

@@ -10,13 +10,13 @@ enum LadderFilterLine: Hashable {
   case sequence
   case view
   case kind(LadderFilter.Kind)
-  case place(Principal)
+  case node(Principal)
 
   var heading: String? {
     switch self {
     case .everything, .sequence, .view: nil
     case .kind: "Message types (all if none is ticked)"
-    case .place: "Replicas and clients (all if none is ticked)"
+    case .node: "Replicas and clients (all if none is ticked)"
     }
   }
 }
@@ -26,11 +26,11 @@ struct LadderFilterWindow: ListWindow {
   var choice: Int = 0
   private var filter: LadderFilter = LadderFilter()
   /// The number of matching rows as text, such as `14 rows`.
-  private var count: String?
+  private var matchCountText: String?
 
   mutating func refresh(from model: Model) -> Bool {
     let rows: LadderRows = model.tabs[LadderTab.self].rows
-    (filter, count) = (rows.filter, rows.countText)
+    (filter, matchCountText) = (rows.filter, rows.countText)
     return true
   }
 
@@ -53,12 +53,14 @@ struct LadderFilterWindow: ListWindow {
   }
 
   func options(in world: World) -> [LadderFilterLine] {
-    let asked = world.clients.filter { $0.lastTimestamp.number > 0 }.map { Principal.client($0.id) }
+    let activeClients = world.clients.filter { $0.lastTimestamp.number > 0 }.map {
+      Principal.client($0.id)
+    }
     let replicas = world.cluster.replicas.map(Principal.replica)
     let kinds: [LadderFilter.Kind] =
       Message.Kind.all(under: world.settings).map(LadderFilter.Kind.message) + [.events]
     return [.everything, .sequence, .view] + kinds.map(LadderFilterLine.kind)
-      + (replicas + asked).map(LadderFilterLine.place)
+      + (replicas + activeClients).map(LadderFilterLine.node)
   }
 
   /// Changes a filter option: a positive `distance` increases or ticks it, a negative one decreases
@@ -68,11 +70,11 @@ struct LadderFilterWindow: ListWindow {
     var filter: LadderFilter = filter
     switch line {
     case .everything: filter = LadderFilter()
-    case .kind(let kind): switchOver(&filter.kinds, kind, distance)
-    case .place(let place): switchOver(&filter.places, place, distance)
+    case .kind(let kind): updateMembership(&filter.kinds, kind, distance)
+    case .node(let node): updateMembership(&filter.nodes, node, distance)
     case .sequence:
-      let highest = world.summaries.map { max($0.lastExecuted, $0.lastUsed) }
-      let number = chosen(
+      let highest = world.summaries.map { max($0.lastExecuted, $0.lastLoggedSequence) }
+      let number = steppedValue(
         filter.sequence?.number, distance, 1, highest.max()?.number ?? 0, "seq ",
         "no sequence number has been assigned", &context)
       if let number { filter.sequence = number.value.map { SequenceNumber($0) } }
@@ -81,10 +83,10 @@ struct LadderFilterWindow: ListWindow {
       // rounds.
       let perRound: Int =
         world.settings.protocol.hasBallots ? world.machines.count : View(0, in: 1).number
-      func index(_ view: View) -> Int { view.epoch * perRound + view.place }
+      func index(_ view: View) -> Int { view.epoch * perRound + view.numberInEpoch }
       let highest = world.summaries.map { index($0.view) }.max() ?? 0
       let name: String = world.settings.protocol.terms.view
-      let number = chosen(
+      let number = steppedValue(
         filter.view.map(index), distance, 0, highest, "\(name) ",
         "no \(name) has been requested", &context)
       if let number {
@@ -94,48 +96,54 @@ struct LadderFilterWindow: ListWindow {
     context.request(.action(.onTab(LadderAction.setFilter(filter))))
   }
 
-  private func switchOver<Value>(_ values: inout Set<Value>, _ value: Value, _ distance: Int?) {
+  private func updateMembership<Value>(_ values: inout Set<Value>, _ value: Value, _ distance: Int?)
+  {
     let isOn = distance.map { $0 > 0 } ?? !values.contains(value)
     if isOn { values.insert(value) } else { values.remove(value) }
   }
 
   /// Returns a numeric option's value after moving by `distance`; at the end of the range, shows an
   /// error and returns nil.
-  private func chosen(
-    _ now: Int?, _ distance: Int?, _ least: Int, _ most: Int, _ letter: String, _ none: String,
+  private func steppedValue(
+    _ current: Int?, _ distance: Int?, _ minimum: Int, _ maximum: Int, _ valuePrefix: String,
+    _ missingValueText: String,
     _ context: inout ActionContext
-  ) -> ChosenNumber? {
-    guard let distance = distance ?? (now == nil ? 1 : nil) else { return ChosenNumber(value: nil) }
-    switch now {
+  ) -> NumericFilterValue? {
+    guard let distance = distance ?? (current == nil ? 1 : nil) else {
+      return NumericFilterValue(value: nil)
+    }
+    switch current {
     case nil where distance < 0:
       context.refuse("this filter is already set to any; → selects a value")
       return nil
-    case nil where most < least:
-      context.refuse("\(none) yet")
+    case nil where maximum < minimum:
+      context.refuse("\(missingValueText) yet")
       return nil
-    case nil: return ChosenNumber(value: least)
-    case let now? where distance > 0 && now >= most:
-      context.refuse("\(none) above \(letter)\(most)")
+    case nil: return NumericFilterValue(value: minimum)
+    case let current? where distance > 0 && current >= maximum:
+      context.refuse("\(missingValueText) above \(valuePrefix)\(maximum)")
       return nil
-    case let now?: return ChosenNumber(value: now + distance < least ? nil : now + distance)
+    case let current?:
+      return NumericFilterValue(value: current + distance < minimum ? nil : current + distance)
     }
   }
 
   func chooser(in scene: Scene) -> Chooser {
-    let all = options(in: scene.world)
-    let chosen = min(max(choice, 0), all.count - 1)
+    let allOptions = options(in: scene.world)
+    let selectedIndex = min(max(choice, 0), allOptions.count - 1)
     var lines: [Chooser.Line] = []
     var heading: String?
-    for (index, line) in all.enumerated() {
-      if let new = line.heading, new != heading {
-        lines.append(.init(spans: [Span(new, Style(.label, .bold))], choice: nil))
-        heading = new
+    for (index, line) in allOptions.enumerated() {
+      if let newHeading = line.heading, newHeading != heading {
+        lines.append(.init(spans: [Span(newHeading, Style(.label, .bold))], choice: nil))
+        heading = newHeading
       }
       lines.append(.init(spans: spans(line, in: scene), choice: index))
     }
     return Chooser(
-      title: "Filter the Ladder tab", lines: lines, chosen: chosen, detail: filterDetail(in: scene),
-      keys: "Enter: toggle  ← →: change value  Esc: close")
+      title: "Filter the Ladder tab", lines: lines, selectedIndex: selectedIndex,
+      detail: filterDetail(in: scene),
+      keyHints: "Enter: toggle  ← →: change value  Esc: close")
   }
 
   private func spans(_ line: LadderFilterLine, in scene: Scene) -> [Span] {
@@ -150,34 +158,37 @@ struct LadderFilterWindow: ListWindow {
         + value(scene.formatter.terms.view, filter.view?.name ?? "any", in: scene)
     case .kind(let kind):
       let style: Style = if case .message(let kind) = kind { Style(Role(kind)) } else { .plain }
-      let short = if case .message(let kind) = kind { kind.short } else { "" }
+      let short = if case .message(let kind) = kind { kind.abbreviation } else { "" }
       let width: Int = Message.Kind.all(under: scene.settings).map(\.rawValue.columns).max() ?? 0
       return [
-        box(filter.kinds.contains(kind)), Span(kind.name.left(max(width, 11) + 2), style),
+        box(filter.kinds.contains(kind)), Span(kind.name.leftAligned(max(width, 11) + 2), style),
         Span(short, Style(style.role, .bold)),
       ]
-    case .place(let place):
-      return [box(filter.places.contains(place)), Span(place.description)]
+    case .node(let node):
+      return [box(filter.nodes.contains(node)), Span(node.description)]
     }
   }
 
   private func value(_ name: String, _ value: String, in scene: Scene) -> [Span] {
-    [Span(name.left(13)), Span("\(value)".left(8), Style(.key)), Span(scene.ascii("← →"), .quiet)]
+    [
+      Span(name.leftAligned(13)), Span("\(value)".leftAligned(8), Style(.key)),
+      Span(scene.ascii("← →"), .quiet),
+    ]
   }
 
   private func filterDetail(in scene: Scene) -> [[Span]] {
     guard filter.isActive else {
       return [[Span("All rows are shown. Press Enter on an option to show only matching rows.")]]
     }
-    let diagramRows = count.map { ": \($0)" } ?? ""
+    let countSuffix = matchCountText.map { ": \($0)" } ?? ""
     return [
-      [Span("Only \(filter.text(in: scene.settings.protocol))\(diagramRows).")],
+      [Span("Only \(filter.text(in: scene.settings.protocol))\(countSuffix).")],
       [Span("A row must match at least one ticked option in each group.", .quiet)],
     ]
   }
 }
 
 /// The value of a numeric filter option, where nil means any number.
-private struct ChosenNumber {
+private struct NumericFilterValue {
   let value: Int?
 }

@@ -17,7 +17,7 @@ enum LadderAction: TabAction {
     switch self {
     case .move(let distance): tab.moveDiagramRow(by: distance, &context)
     case .chooseCopy(let id): context.cursor.select(copy: id)
-    case .choose(let place): tab.select(place, &context)
+    case .choose(let position): tab.select(position, &context)
     case .filter: context.request(.open(LadderFilterWindow()))
     case .setFilter(let filter): tab.rows.filter = filter
     }
@@ -26,8 +26,8 @@ enum LadderAction: TabAction {
 
 extension LadderTab {
   fileprivate mutating func moveDiagramRow(by distance: Int, _ context: inout ActionContext) {
-    let (shown, index) = (rows.shown, rows.index)
-    guard !shown.isEmpty else {
+    let (loadedRows, index) = (rows.loadedRows, rows.selectedIndex)
+    guard !loadedRows.isEmpty else {
       return context.refuse(
         rows.isLookingUp
           ? "still loading rows"
@@ -40,19 +40,20 @@ extension LadderTab {
     context.cursor.focus = .replicas
     if target < 0 {
       context.refuse("this is the first row")
-    } else if target >= shown.count {
+    } else if target >= loadedRows.count {
       if rows.selected == nil {
-        context.refuse("this is the newest row; \(context.scene.hint(.goOn))")
+        context.refuse("this is the newest row; \(context.scene.hint(.continueStepping))")
       }
       rows.selected = nil
     } else {
-      select(shown[target].place, &context)
+      select(loadedRows[target].position, &context)
     }
   }
 
-  fileprivate mutating func select(_ place: SequenceDiagramIndex, _ context: inout ActionContext) {
+  fileprivate mutating func select(_ position: SequenceDiagramIndex, _ context: inout ActionContext)
+  {
     (rows.selected, context.cursor.focus) = (
-      place.step > context.history.step ? nil : place, .replicas
+      position.step > context.history.step ? nil : position, .replicas
     )
     refresh(&context)
   }
@@ -60,7 +61,7 @@ extension LadderTab {
   /// Handles Esc by clearing the message selection, the row selection or the filter, in that order;
   /// false if none is set.
   mutating func handleEscape(_ context: inout ActionContext) -> Bool {
-    if context.scene.listedCopy != nil {
+    if context.scene.selectedInFlightMessage != nil {
       context.cursor.focus = .replicas
     } else if rows.selected != nil {
       rows.selected = nil

@@ -30,8 +30,8 @@ struct LadderTab: TabDefinition {
   static let messageHint: String = "press ↑ to select one"
 
   func selection(in scene: Scene) -> SelectedItem {
-    guard scene.listedCopy == nil, let row = rows.selectedRow else {
-      return scene.replicaOrListedCopy
+    guard scene.selectedInFlightMessage == nil, let row = rows.selectedRow else {
+      return scene.selectedReplicaOrMessage
     }
     guard let kind = row.message?.kind, let from = row.from, !row.copies.isEmpty else {
       return .other(name: "an event")
@@ -42,7 +42,7 @@ struct LadderTab: TabDefinition {
   mutating func clearSelection() { rows.selected = nil }
 
   func actions(in scene: Scene) -> [OfferedAction] {
-    guard scene.listedCopy == nil, let row = rows.selectedRow else { return [] }
+    guard scene.selectedInFlightMessage == nil, let row = rows.selectedRow else { return [] }
     if case .folded = row.content {
       return [OfferedAction(action: .foldStatus, title: "Unfold the STATUS messages")]
     }
@@ -57,7 +57,7 @@ struct LadderTab: TabDefinition {
   }
 
   func parts(_ scene: Scene, _ bodyLayout: BodyLayout) -> [ScreenPart] {
-    [LadderDrawing(scene: scene, tab: self).part(bodyLayout.rest)]
+    [LadderDrawing(scene: scene, tab: self).part(bodyLayout.tabContent)]
       + InFlightDrawing(scene: scene).parts(bodyLayout)
   }
 
@@ -73,14 +73,14 @@ struct LadderTab: TabDefinition {
     return true
   }
 
-  func region(ofCopy id: Int, in page: Region, _ scene: Scene) -> Region? {
-    LadderDrawing(scene: scene, tab: self).ladderPlace(ofCopy: id, page)
+  func region(ofCopy id: Int, in tabRegion: Region, _ scene: Scene) -> Region? {
+    LadderDrawing(scene: scene, tab: self).arrowheadRegion(ofCopy: id, tabRegion)
   }
 
   mutating func refresh(_ context: inout ActionContext) {
     guard context.cursor.tab == .ladder else { return }
     let inFlight = Dictionary(context.scene.inFlight.map { ($0.id, $0) }) { first, _ in first }
-    rows.follow(context.history, inFlight: inFlight, foldsStatus: context.display.foldsStatus)
+    rows.update(context.history, inFlight: inFlight, foldsStatus: context.display.foldsStatus)
   }
 }
 
@@ -92,21 +92,21 @@ extension LadderDrawing {
 
   /// The message symbols and their meanings, which are the same on every tab.
   private var diagramRowMarks: [(mark: Span, meaning: String)] {
-    let ladder = glyphs.delivery
+    let deliveryGlyphs = glyphs.delivery
     let heads = ladderMarks.map { mark in
       let left = mark.left == mark.right ? "" : text(mark.left)
       return (mark: Span.symbol(word: text(mark.right) + left), meaning: mark.meaning)
     }
-    let travelling = ladder.travelling == glyphs.mark ? "" : text(ladder.travelling)
+    let travelling = deliveryGlyphs.travelling == glyphs.mark ? "" : text(deliveryGlyphs.travelling)
     return heads + [
-      (Span.symbol(ladder.unknown), "outcome still loading"),
+      (Span.symbol(deliveryGlyphs.unknown), "outcome still loading"),
       (Span.symbol(glyphs.received), "the sender"),
       (
         Span.symbol(word: text(glyphs.mark) + travelling),
         "a local event; on an arrow during a run, the current position of the message"
       ),
       (
-        Span.symbol(word: text(ladder.copiedPath) + text(ladder.copiedPath)),
+        Span.symbol(word: text(deliveryGlyphs.copiedPath) + text(deliveryGlyphs.copiedPath)),
         "the arrow of a duplicated message"
       ),
       (

@@ -8,63 +8,71 @@ internal import Simulation
 /// along the branch.
 struct SequenceDiagramCache: Sendable {
   /// The number of steps per chunk, chosen so that each chunk begins at a history snapshot.
-  static let stride = History.stride
+  static let stride = History.snapshotInterval
   /// The maximum number of cached chunks; evicted ones are recomputed when needed.
-  static let most = 256
+  static let capacity = 256
 
   /// The cached chunks, keyed by chunk index.
-  private(set) var pieces: [Int: SequenceDiagramChunk] = [:]
+  private(set) var chunks: [Int: SequenceDiagramChunk] = [:]
   /// Tracks the history branch that the cached chunks belong to.
-  private var trail = HistoryCursor()
+  private var cursor = HistoryCursor()
 
   /// Returns the index of the chunk that contains a step.
-  static func place(of step: Int) -> Int { max(step - 1, 0) / stride }
+  static func chunkIndex(of step: Int) -> Int { max(step - 1, 0) / stride }
 
   /// Discards the chunks that do not belong to the current branch, and returns the last step that
   /// is still valid.
-  mutating func follow(_ history: History) -> Int {
-    let common = trail.turn(to: history)
-    for place in pieces.keys.sorted() where (pieces[place]?.last ?? 0) > common {
-      pieces[place] = nil
+  mutating func synchronise(with history: History) -> Int {
+    let lastCommonStep = cursor.adoptPath(of: history)
+    for chunkIndex in chunks.keys.sorted()
+    where (chunks[chunkIndex]?.lastStep ?? 0) > lastCommonStep {
+      chunks[chunkIndex] = nil
     }
-    return common
+    return lastCommonStep
   }
 
   /// Returns whether a chunk is cached up to its end or the current step, whichever comes first.
-  func hasChunk(_ place: Int, of history: History) -> Bool {
-    (pieces[place]?.last ?? 0) >= min((place + 1) * Self.stride, history.step)
+  func hasChunk(_ chunkIndex: Int, of history: History) -> Bool {
+    (chunks[chunkIndex]?.lastStep ?? 0) >= min((chunkIndex + 1) * Self.stride, history.step)
   }
 
   /// Computes a chunk up to its end or the current step, whichever comes first.
-  mutating func computeChunk(_ place: Int, of history: History) {
-    let last = min((place + 1) * Self.stride, history.step)
-    var piece =
-      pieces.removeValue(forKey: place) ?? SequenceDiagramChunk(from: place * Self.stride + 1)
-    if piece.last < last {
-      history.visit((piece.last + 1)...last) { piece.append($0) }
+  mutating func computeChunk(_ chunkIndex: Int, of history: History) {
+    let last = min((chunkIndex + 1) * Self.stride, history.step)
+    var chunk =
+      chunks.removeValue(forKey: chunkIndex)
+      ?? SequenceDiagramChunk(from: chunkIndex * Self.stride + 1)
+    if chunk.lastStep < last {
+      history.visit((chunk.lastStep + 1)...last) { chunk.append($0) }
     }
-    pieces[place] = piece
+    chunks[chunkIndex] = chunk
   }
 
   /// Evicts the chunks that are farthest from the given one, if there are too many.
-  mutating func evict(farFrom place: Int) {
-    guard pieces.count > Self.most else { return }
-    let far = pieces.keys.sorted { (abs($0 - place), $0) > (abs($1 - place), $1) }
-    for place in far.prefix(pieces.count - Self.most * 3 / 4) { pieces[place] = nil }
+  mutating func evict(farFrom chunkIndex: Int) {
+    guard chunks.count > Self.capacity else { return }
+    let farthestFirst = chunks.keys.sorted {
+      (abs($0 - chunkIndex), $0) > (abs($1 - chunkIndex), $1)
+    }
+    for chunkIndex in farthestFirst.prefix(chunks.count - Self.capacity * 3 / 4) {
+      chunks[chunkIndex] = nil
+    }
   }
 
   /// Returns the consecutive cached chunks that cover `step...last`, stopping at the first missing
   /// one.
-  func pieces(from step: Int, upTo last: Int) -> [SequenceDiagramChunk] {
+  func chunks(from step: Int, upTo last: Int) -> [SequenceDiagramChunk] {
     guard step <= last else { return [] }
-    var known: [SequenceDiagramChunk] = []
-    for place in Self.place(of: step)...Self.place(of: last) {
-      guard let piece = pieces[place], piece.last >= min((place + 1) * Self.stride, last) else {
+    var result: [SequenceDiagramChunk] = []
+    for chunkIndex in Self.chunkIndex(of: step)...Self.chunkIndex(of: last) {
+      guard let chunk = chunks[chunkIndex],
+        chunk.lastStep >= min((chunkIndex + 1) * Self.stride, last)
+      else {
         break
       }
-      known.append(piece)
+      result.append(chunk)
     }
-    return known
+    return result
   }
 }
 
@@ -76,19 +84,19 @@ extension [SequenceDiagramChunk] {
   ) -> DeliveryOutcome {
     var outcome = DeliveryOutcome()
     let envelope = inFlight[copy.id]
-    for piece in self where piece.last >= diagramRow.place.step && piece.first <= step {
-      piece.follow(copy, of: diagramRow, upTo: step, &outcome)
+    for chunk in self where chunk.lastStep >= diagramRow.position.step && chunk.firstStep <= step {
+      chunk.applyEvents(for: copy, of: diagramRow, upTo: step, to: &outcome)
       if outcome.state.isFinal { break }
       // The copy is still in flight, so later chunks cannot hold its outcome.
-      if envelope != nil, piece.last >= step { break }
+      if envelope != nil, chunk.lastStep >= step { break }
     }
     if let envelope {
       outcome.state.status = DeliveryStatus(due: envelope.due)
-    } else if !outcome.fate.isLast {
+    } else if !outcome.category.isFinal {
       outcome.state.status = .unknown
     }
     // Mark a copy as overtaken only once it has arrived.
-    if !outcome.fate.hasArrived { outcome.isOvertaken = false }
+    if !outcome.category.hasArrived { outcome.isOvertaken = false }
     return outcome
   }
 }

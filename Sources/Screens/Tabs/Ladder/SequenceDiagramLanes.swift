@@ -16,35 +16,41 @@ struct SequenceDiagramLanes {
   /// The columns from one lane to the next.
   let width: Int
   /// The column of the first lane.
-  private let first: Int
+  private let firstLaneX: Int
 
   /// The number of columns for a row's time and the marks on either side.
   static let timeWidth = 7
 
   init(_ region: Region, replicas: [ReplicaID], clients: [ClientID]) {
     self.region = region
-    let room = region.columns - Self.timeWidth
-    func width(_ lanes: Int, _ label: Int) -> Int { (room - label) / max(lanes, 1) }
+    let availableWidth = region.columns - Self.timeWidth
+    func width(_ lanes: Int, _ label: Int) -> Int { (availableWidth - label) / max(lanes, 1) }
     // If the lanes are too narrow, first shrink the labels, then let clients share one lane.
-    let widest = min(max(region.columns / 4, 18), 44)
-    var (own, label) = (clients.count, widest)
-    while label > 9, width(replicas.count + own, label) < min(6, 2 + label / 4) { label -= 1 }
-    while own > 1, width(replicas.count + own, label) < 3 { own -= 1 }
-    let shared: [Principal?] = own < clients.count ? [nil] : []
-    let ownClients = clients.prefix(own - shared.count).map { Principal?.some(.client($0)) }
-    owners = ownClients + shared + replicas.map { .replica($0) }
-    self.width = min(max(width(owners.count, label), 2), 30)
-    first = region.x + Self.timeWidth + self.width / 2
+    let maxLabelWidth = min(max(region.columns / 4, 18), 44)
+    var (clientLaneCount, labelWidth) = (clients.count, maxLabelWidth)
+    while labelWidth > 9,
+      width(replicas.count + clientLaneCount, labelWidth) < min(6, 2 + labelWidth / 4)
+    { labelWidth -= 1 }
+    while clientLaneCount > 1, width(replicas.count + clientLaneCount, labelWidth) < 3 {
+      clientLaneCount -= 1
+    }
+    let shared: [Principal?] = clientLaneCount < clients.count ? [nil] : []
+    let clientsWithOwnLane = clients.prefix(clientLaneCount - shared.count).map {
+      Principal?.some(.client($0))
+    }
+    owners = clientsWithOwnLane + shared + replicas.map { .replica($0) }
+    self.width = min(max(width(owners.count, labelWidth), 2), 30)
+    firstLaneX = region.x + Self.timeWidth + self.width / 2
     let end = min(region.x + Self.timeWidth + self.width * owners.count + 1, region.endX)
     labels = Region(x: end, y: region.y, columns: region.endX - end, rows: region.rows)
   }
 
   /// The column of a lane.
-  func x(_ lane: Int) -> Int { first + width * lane }
+  func x(_ lane: Int) -> Int { firstLaneX + width * lane }
 
   /// The lane of a replica or client.
   func lane(of principal: Principal) -> Int? {
-    if let own = owners.firstIndex(of: principal) { return own }
+    if let index = owners.firstIndex(of: principal) { return index }
     if case .client = principal { return owners.firstIndex(of: nil) }
     return nil
   }
@@ -74,18 +80,18 @@ extension LadderDrawing {
   /// one of the node's links is faulty.
   func laneCell(_ lane: Principal?, atStep step: Int) -> Cell {
     if isDown(lane, atStep: step) { return Cell(glyphs.empty, .quiet) }
-    let isConcerned = lane.map(scene.net.concerns) ?? false
-    return isConcerned
+    let hasFaultyLink = lane.map(scene.network.hasFaultyLink) ?? false
+    return hasFaultyLink
       ? Cell(glyphs.dashedDown, Style(.notice)) : Cell(glyphs.light.vertical, Style(.frame))
   }
 
   func drawLaneHeads(_ buffer: inout CellBuffer, _ y: Int, _ lanes: SequenceDiagramLanes) {
     for (index, lane) in lanes.owners.enumerated() {
-      let room = max(lanes.width - 1, 1)
-      let name = fitting(room, laneNames(lane, lanes))
-      let isNew = lane.map { lane in scene.hasChanged { laneMarks(lane, in: $0) } } ?? false
-      let used = min(name.columns, room)
-      let centre = min(used, max(lane?.description.columns ?? 2, 1)) / 2
+      let availableWidth = max(lanes.width - 1, 1)
+      let name = fitting(availableWidth, laneNames(lane, lanes))
+      let isNew = lane.map { lane in scene.hasChanged { laneStatusFlags(lane, in: $0) } } ?? false
+      let nameWidth = min(name.columns, availableWidth)
+      let centre = min(nameWidth, max(lane?.description.columns ?? 2, 1)) / 2
       let start = max(lanes.x(index) - centre, lanes.x(index) - lanes.width / 2)
       let style: Style =
         if case .replica(let id) = lane, scene.isSelected(id) { laneStyle(lane).reverse } else {
@@ -93,7 +99,7 @@ extension LadderDrawing {
         }
       buffer.put(
         name, at: Position(x: start, y: y), style: style.changed(if: isNew),
-        maxWidth: room)
+        maxWidth: availableWidth)
     }
   }
 
@@ -101,9 +107,9 @@ extension LadderDrawing {
   private func laneNames(_ lane: Principal?, _ lanes: SequenceDiagramLanes) -> [String] {
     switch lane {
     case nil:
-      let own = lanes.owners.count { if case .client = $0 { true } else { false } }
-      let all = world.clients.count { $0.lastTimestamp.number > 0 }
-      return ["others", "+\(max(all - own, 1))", "+"]
+      let namedClientCount = lanes.owners.count { if case .client = $0 { true } else { false } }
+      let activeClientCount = world.clients.count { $0.lastTimestamp.number > 0 }
+      return ["others", "+\(max(activeClientCount - namedClientCount, 1))", "+"]
     case .client(let client): return [client.description, String(client.description.prefix(1))]
     case .replica(let id):
       var marks: [String] = []
@@ -129,7 +135,7 @@ extension LadderDrawing {
 
   /// Returns whether the lane's replica is faulty, crashed and primary, so that a change can be
   /// highlighted.
-  private func laneMarks(_ lane: Principal, in world: World) -> [Bool] {
+  private func laneStatusFlags(_ lane: Principal, in world: World) -> [Bool] {
     guard case .replica(let id) = lane else { return [] }
     return [world.isFaulty(id), world.isCrashed(id), world.leads(id)]
   }

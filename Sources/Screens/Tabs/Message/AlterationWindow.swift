@@ -26,35 +26,37 @@ struct AlterationWindow: ListWindow {
 
   func chooser(in scene: Scene) -> Chooser {
     let items = items(in: scene.world)
-    let chosen = min(max(choice, 0), max(items.count - 1, 0))
+    let selectedIndex = min(max(choice, 0), max(items.count - 1, 0))
     let texts = items.map { item -> String in
       if case .alter(_, let alteration) = item.command { alteration.text } else { "" }
     }
     let width = (texts.map(\.columns).max() ?? 0) + 2
-    let lines = zip(items, texts).enumerated().map { place, line in
+    let lines = zip(items, texts).enumerated().map { index, line in
       let (item, text) = line
       let spans =
-        item.obstacle.map {
+        item.unavailableReason.map {
           [
-            Span("\(Screens.text(scene.glyphs.refused)) ", .quiet), Span(text.left(width), .quiet),
+            Span("\(Screens.text(scene.glyphs.refused)) ", .quiet),
+            Span(text.leftAligned(width), .quiet),
             Span($0.reason, .quiet),
           ]
-        } ?? [Span("  "), Span(text.left(width), Style(.key)), Span(item.title)]
-      return Chooser.Line(spans: spans, choice: place)
+        } ?? [Span("  "), Span(text.leftAligned(width), Style(.key)), Span(item.title)]
+      return Chooser.Line(spans: spans, choice: index)
     }
-    let to = scene.world.inFlight.first { $0.id == id }.map { ", in flight to \($0.to)" } ?? ""
+    let recipientSuffix =
+      scene.world.inFlight.first { $0.id == id }.map { ", in flight to \($0.to)" } ?? ""
     return Chooser(
-      title: "Alter #\(id)\(to)", lines: lines, chosen: chosen,
-      detail: items.indices.contains(chosen) ? detail(items[chosen]) : [],
-      keys: "Enter: apply  Tab: edit  Esc: close")
+      title: "Alter #\(id)\(recipientSuffix)", lines: lines, selectedIndex: selectedIndex,
+      detail: items.indices.contains(selectedIndex) ? detail(items[selectedIndex]) : [],
+      keyHints: "Enter: apply  Tab: edit  Esc: close")
   }
 
   private func detail(_ item: AlterationItem) -> [[Span]] {
     var lines = [[Span(": ", .label), Span(item.command.text, Style(.key))]]
-    if let obstacle = item.obstacle {
+    if let obstacle = item.unavailableReason {
       lines.append([Span("unavailable: \(obstacle.description)", .fault)])
     }
-    lines.append([Span(item.sentence)])
+    lines.append([Span(item.explanation)])
     return lines
   }
 }

@@ -11,48 +11,53 @@ struct MessageDrawing: ClickableDrawing {
   let tab: MessageTab
 
   func draw(_ buffer: inout CellBuffer, _ region: Region) {
-    let places = messageLayout(region)
-    guard let sending = tab.sending, let chosen = tab.copy else {
-      scene.drawLines(&buffer, region.inset(horizontally: 2, vertically: 1), notSent)
+    let layout = messageLayout(region)
+    guard let sentMessage = tab.sentMessage, let selectedCopy = tab.copy else {
+      scene.drawLines(&buffer, region.inset(horizontally: 2, vertically: 1), placeholderLines)
       return
     }
-    scene.put(&buffer, [messageTitle(sending, chosen, places.title.columns)], in: places.title)
-    let width: Int = places.list.region.columns
-    let columns = copyColumns(sending, width)
+    scene.put(
+      &buffer, [messageTitle(sentMessage, selectedCopy, layout.title.columns)], in: layout.title)
+    let width: Int = layout.list.region.columns
+    let columns = copyColumns(sentMessage, width)
     buffer.put(
-      columns.heading, at: places.heading.origin, style: .label, maxWidth: places.heading.columns)
-    scene.drawList(&buffer, places.list, selected: sending.copies.firstIndex { $0.id == chosen.id })
-    {
-      copySpans(sending.copies[$0], sending, columns, width)
+      columns.heading, at: layout.heading.origin, style: .label, maxWidth: layout.heading.columns)
+    scene.drawList(
+      &buffer, layout.list, selected: sentMessage.copies.firstIndex { $0.id == selectedCopy.id }
+    ) {
+      copySpans(sentMessage.copies[$0], sentMessage, columns, width)
     }
-    drawTold(&buffer, places, chosen)
+    drawDetails(&buffer, layout, selectedCopy)
   }
 
   /// Draws the selected copy's details below a divider that names the copy.
-  private func drawTold(_ buffer: inout CellBuffer, _ places: MessageLayout, _ copy: SentCopy) {
-    let isReading = tab.isReading
+  private func drawDetails(_ buffer: inout CellBuffer, _ layout: MessageLayout, _ copy: SentCopy) {
+    let isDetailsFocused = tab.isDetailsFocused
     buffer.horizontalLine(
-      at: places.line.origin, length: places.line.columns,
-      glyph: isReading ? glyphs.heavy.horizontal : glyphs.light.horizontal,
-      style: Style(isReading ? .focus : .frame))
+      at: layout.divider.origin, length: layout.divider.columns,
+      glyph: isDetailsFocused ? glyphs.heavy.horizontal : glyphs.light.horizontal,
+      style: Style(isDetailsFocused ? .focus : .frame))
     let name = " #\(copy.id) to \(recipient(copy)) "
     buffer.put(
-      name, at: places.line.origin.moved(right: 2), style: isReading ? Style(.focus) : .label)
-    let told = copyDetails(copy, places)
-    for (region, lines) in told {
+      name, at: layout.divider.origin.moved(right: 2),
+      style: isDetailsFocused ? Style(.focus) : .label)
+    let details = copyDetails(copy, layout)
+    for (region, lines) in details {
       let list: ListViewport = ListViewport(region, count: lines.count, offset: tab.scroll)
       scene.drawList(&buffer, list, usesEllipsis: false) { lines[$0].spans }
     }
-    let most = mostScroll(told)
-    if most > 0 {
+    let maxOffset = maxScrollOffset(details)
+    if maxOffset > 0 {
       let keys =
-        isReading ? "\(scene.ascii("↑ ↓")) scroll, Tab: back to the list" : "Tab: scroll details"
-      buffer.put([Span(" \(keys) ", .label)], endingAt: places.line.endX - 2, y: places.line.y)
+        isDetailsFocused
+        ? "\(scene.ascii("↑ ↓")) scroll, Tab: back to the list" : "Tab: scroll details"
+      buffer.put(
+        [Span(" \(keys) ", .label)], endingAt: layout.divider.endX - 2, y: layout.divider.y)
     }
   }
 
   /// The placeholder that explains why there is no message to show and how to reach one.
-  private var notSent: [[Span]] {
+  private var placeholderLines: [[Span]] {
     guard let id = tab.id else {
       return [
         [Span("No message has been sent yet.", Style(.label, .bold))],
@@ -64,7 +69,7 @@ struct MessageDrawing: ClickableDrawing {
         ],
       ]
     }
-    guard let later = tab.later else {
+    guard let sendStep = tab.futureSendStep else {
       return [
         [Span("#\(id) has not been sent on this branch.", Style(.label, .bold))],
         [
@@ -80,7 +85,7 @@ struct MessageDrawing: ClickableDrawing {
       [Span("#\(id) has not been sent yet.", Style(.label, .bold))],
       [
         Span(
-          "The message is sent at step \(later), and this is step \(history.step). "
+          "The message is sent at step \(sendStep), and this is step \(history.step). "
             + "Press \(scene.ascii("→")) to step forward or Enter twice to jump there.")
       ],
     ]
@@ -88,33 +93,35 @@ struct MessageDrawing: ClickableDrawing {
 
   /// Returns the title row: the message, its sender, its send time, and the number of versions if
   /// the copies differ.
-  private func messageTitle(_ sending: SentMessage, _ copy: SentCopy, _ width: Int) -> [Span] {
+  private func messageTitle(_ sentMessage: SentMessage, _ copy: SentCopy, _ width: Int) -> [Span] {
     let message = copy.message
-    let isFaulty = world.isFaultySender(sending.from)
+    let isFaulty = world.isFaultySender(sentMessage.from)
     let name = scene.colouring(message, in: Span(heading(message), scene.style(message).bold))
-    let short = Span(" (\(message.kind.short))", .quiet)
+    let abbreviation = Span(" (\(message.kind.abbreviation))", .quiet)
     let from = [
-      Span("  from "), Span("\(sending.from)", Style(.plain, .bold)),
-      Span(isFaulty ? " \(text(glyphs.faulty)) faulty" : "", .fault), claim(message, sending),
+      Span("  from "), Span("\(sentMessage.from)", Style(.plain, .bold)),
+      Span(isFaulty ? " \(text(glyphs.faulty)) faulty" : "", .fault),
+      authorNote(message, sentMessage),
     ]
-    let isNew = sending.step == world.step
-    let when = Span("  sent \(sending.time.rounded) s", .plain.changed(if: isNew))
-    let step = Span(", step \(sending.step)", .quiet)
-    let stories = Set(sending.copies.map(\.message)).count
+    let isNew = sentMessage.step == world.step
+    let sendTime = Span("  sent \(sentMessage.time.rounded) s", .plain.changed(if: isNew))
+    let step = Span(", step \(sentMessage.step)", .quiet)
+    let versionCount = Set(sentMessage.copies.map(\.message)).count
     let versions =
-      stories > 1 ? [Span("  \(text(glyphs.differs)) \(stories) versions", .fault)] : []
+      versionCount > 1 ? [Span("  \(text(glyphs.differs)) \(versionCount) versions", .fault)] : []
     return fitting(
       width,
       [
-        name + [short] + from + [when, step] + versions, name + from + [when, step] + versions,
-        name + from + [when] + versions, name + from + versions,
+        name + [abbreviation] + from + [sendTime, step] + versions,
+        name + from + [sendTime, step] + versions,
+        name + from + [sendTime] + versions, name + from + versions,
       ])
   }
 
   /// Returns a "relayed for" or "posing as" note if the message's stated author is not its sender.
-  private func claim(_ message: Message, _ sending: SentMessage) -> Span {
-    guard message.author != sending.from else { return Span("") }
-    return message.isOfAuthor
+  private func authorNote(_ message: Message, _ sentMessage: SentMessage) -> Span {
+    guard message.author != sentMessage.from else { return Span("") }
+    return message.isFromClaimedSender
       ? Span(", relayed for \(message.author)")
       : Span(", posing as \(message.author)", .fault)
   }
@@ -130,22 +137,22 @@ struct MessageDrawing: ClickableDrawing {
   /// Whether a position lies in the details of the selected copy.
   func isInDetails(at position: Position, _ region: Region) -> Bool {
     guard tab.copy != nil else { return false }
-    return messageLayout(region).told.contains { $0.contains(position) }
+    return messageLayout(region).details.contains { $0.contains(position) }
   }
 
   /// Returns the click target at a screen position, if any.
   func target(at position: Position, _ region: Region) -> ClickTarget? {
-    let places = messageLayout(region)
-    guard let sending = tab.sending, let chosen = tab.copy else {
+    let layout = messageLayout(region)
+    guard let sentMessage = tab.sentMessage, let selectedCopy = tab.copy else {
       return nil
     }
-    if let row = places.list.index(at: position) {
-      return .item(.onTab(MessageAction.choose(sending.copies[row].id)))
+    if let row = layout.list.index(at: position) {
+      return .item(.onTab(MessageAction.choose(sentMessage.copies[row].id)))
     }
-    if places.line.contains(position) { return .action(.onTab(MessageAction.pane)) }
-    for (region, lines) in copyDetails(chosen, places) {
+    if layout.divider.contains(position) { return .action(.onTab(MessageAction.switchPane)) }
+    for (region, lines) in copyDetails(selectedCopy, layout) {
       let list: ListViewport = ListViewport(region, count: lines.count, offset: tab.scroll)
-      if let line = list.index(at: position), lines[line].alters {
+      if let line = list.index(at: position), lines[line].opensAlterationWindow {
         return .action(.onTab(MessageAction.alter))
       }
     }
@@ -155,98 +162,111 @@ struct MessageDrawing: ClickableDrawing {
 
 /// The regions of the Message tab, shared by drawing and hit testing.
 struct MessageLayout {
-  let title, heading, line: Region
+  let title, heading, divider: Region
   let list: ListViewport
   /// The regions for the selected copy's details: two columns on a wide screen, otherwise one.
-  let told: [Region]
+  let details: [Region]
 }
 
 extension MessageDrawing {
   func messageLayout(_ region: Region) -> MessageLayout {
-    let copies = tab.sending?.copies ?? []
+    let copies = tab.sentMessage?.copies ?? []
     let (title, underTitle) = region.split(top: 1)
     let (heading, underHeading) = underTitle.split(top: 1)
-    let room = max(underHeading.rows * 2 / 5, 3)
-    let (list, underList) = underHeading.split(top: min(copies.count, room))
-    let (line, rest) = underList.split(top: 1)
-    let here = copies.firstIndex { $0.id == tab.id } ?? 0
+    let maxListRows = max(underHeading.rows * 2 / 5, 3)
+    let (list, underList) = underHeading.split(top: min(copies.count, maxListRows))
+    let (divider, rest) = underList.split(top: 1)
+    let selectedIndex = copies.firstIndex { $0.id == tab.id } ?? 0
     let inner = rest.inset(horizontally: 2)
     let isWide = region.columns >= 130
     return MessageLayout(
       title: title.inset(horizontally: 1), heading: heading.inset(horizontally: 2),
-      line: line.inset(horizontally: 1),
-      list: ListViewport(list.inset(horizontally: 2), count: copies.count, centring: here),
-      told: isWide ? inner.columns(2, gap: 4) : [inner])
+      divider: divider.inset(horizontally: 1),
+      list: ListViewport(list.inset(horizontally: 2), count: copies.count, centring: selectedIndex),
+      details: isWide ? inner.columns(2, gap: 4) : [inner])
   }
 }
 
 /// The column widths of the list of a message's copies.
 struct CopyColumns {
-  let number: Int
-  let to: Int
+  let idWidth: Int
+  let recipientWidth: Int
   /// The width of the send-time column; zero if it does not fit.
-  let sent: Int
+  let sendTimeWidth: Int
   /// The names of the fields in which the copies differ.
   let fields: [MessageField.Kind]
-  let says: Int
-  let fate: Int
+  let valueWidth: Int
+  let statusWidth: Int
   /// The width of the column for the recipient's MAC; zero for a signed message.
-  let mac: Int
+  let macWidth: Int
 
   var heading: String {
-    "copy".left(number) + "to".left(to) + (sent > 0 ? "sent".left(sent) : "")
-      + (says > 0 ? "value".left(says) : "") + "status".left(fate)
-      + (mac > 0 ? "MAC".left(mac) : "") + "verdict"
+    "copy".leftAligned(idWidth) + "to".leftAligned(recipientWidth)
+      + (sendTimeWidth > 0 ? "sent".leftAligned(sendTimeWidth) : "")
+      + (valueWidth > 0 ? "value".leftAligned(valueWidth) : "") + "status".leftAligned(statusWidth)
+      + (macWidth > 0 ? "MAC".leftAligned(macWidth) : "") + "verdict"
   }
 }
 
 /// The list of the copies of a message.
 extension MessageDrawing {
-  func copyColumns(_ sending: SentMessage, _ width: Int) -> CopyColumns {
-    let number = (sending.copies.map { "#\($0.id)".columns }.max() ?? 2) + 1
-    let to = max((sending.copies.map { "\(recipient($0))".columns }.max() ?? 2) + 1, 4)
-    let fate = (sending.copies.map { fateText($0).columns }.max() ?? 0) + 3
-    let sent = width >= 96 ? 9 : 0
-    let fields = differingFields(sending)
-    let says = (sending.copies.map { saysText($0, fields).columns }.max() ?? 0) + 2
-    let hasMACs: Bool = sending.copies.contains { !$0.message.authenticator.isEmpty }
-    let mac: Int =
-      hasMACs ? (sending.copies.map { macLabel($0, sending).columns }.max() ?? 0) + 2 : 0
-    let room = max(width - number - to - sent - fate - mac - 20, 0)
+  func copyColumns(_ sentMessage: SentMessage, _ width: Int) -> CopyColumns {
+    let idWidth = (sentMessage.copies.map { "#\($0.id)".columns }.max() ?? 2) + 1
+    let recipientWidth = max(
+      (sentMessage.copies.map { "\(recipient($0))".columns }.max() ?? 2) + 1, 4)
+    let statusWidth = (sentMessage.copies.map { deliveryStatusText($0).columns }.max() ?? 0) + 3
+    let sendTimeWidth = width >= 96 ? 9 : 0
+    let fields = differingFields(sentMessage)
+    let valueWidth =
+      (sentMessage.copies.map { differingValuesText($0, fields).columns }.max() ?? 0) + 2
+    let hasMACs: Bool = sentMessage.copies.contains { !$0.message.authenticator.isEmpty }
+    let macWidth: Int =
+      hasMACs ? (sentMessage.copies.map { macLabel($0, sentMessage).columns }.max() ?? 0) + 2 : 0
+    let availableWidth = max(
+      width - idWidth - recipientWidth - sendTimeWidth - statusWidth - macWidth - 20, 0)
     return CopyColumns(
-      number: max(number, 5), to: to, sent: sent, fields: fields,
-      says: fields.isEmpty ? 0 : min(says, max(room, 10)), fate: fate, mac: mac)
+      idWidth: max(idWidth, 5), recipientWidth: recipientWidth, sendTimeWidth: sendTimeWidth,
+      fields: fields,
+      valueWidth: fields.isEmpty ? 0 : min(valueWidth, max(availableWidth, 10)),
+      statusWidth: statusWidth, macWidth: macWidth)
   }
 
   /// Describes the MAC that a copy's recipient checks, such as `key 0 valid`.
-  private func macLabel(_ copy: SentCopy, _ sending: SentMessage) -> Span {
+  private func macLabel(_ copy: SentCopy, _ sentMessage: SentMessage) -> Span {
     let delivery: DeliveryFormatter = DeliveryFormatter(
-      copy, of: sending, to: recipient(copy), in: world, formatter)
-    guard delivery.hasMACs, let own = delivery.ownMAC else { return Span("none", .fault) }
+      copy, of: sentMessage, to: recipient(copy), in: world, formatter)
+    guard delivery.hasMACs, let recipientMAC = delivery.recipientMAC else {
+      return Span("none", .fault)
+    }
     return Span(
-      own.status == .oldKey
-        ? "old key \(own.keyNumber)" : "key \(own.keyNumber) \(own.status.rawValue)",
-      own.status == .valid ? .plain : .fault)
+      recipientMAC.status == .oldKey
+        ? "old key \(recipientMAC.keyNumber)"
+        : "key \(recipientMAC.keyNumber) \(recipientMAC.status.rawValue)",
+      recipientMAC.status == .valid ? .plain : .fault)
   }
 
   /// Returns the fields in which the copies differ, the most informative first.
-  private func differingFields(_ sending: SentMessage) -> [MessageField.Kind] {
-    guard let first = sending.copies.first?.message else { return [] }
-    let names: [MessageField.Kind] = sending.copies.filter { $0.message != first }.flatMap {
+  private func differingFields(_ sentMessage: SentMessage) -> [MessageField.Kind] {
+    guard let first = sentMessage.copies.first?.message else { return [] }
+    let names: [MessageField.Kind] = sentMessage.copies.filter { $0.message != first }.flatMap {
       formatter.differences(first, $0.message).map(\.kind)
     }.uniqued().filter { $0 != .authenticator }  // MACs have their own column.
-    let telling: [MessageField.Kind] = [.view, .sequence, .digest, .stateDigest, .result, .sender]
-    let known = telling.filter(names.contains) + names.filter { !telling.contains($0) }
+    let priorityFields: [MessageField.Kind] = [
+      .view, .sequence, .digest, .stateDigest, .result, .sender,
+    ]
+    let orderedFields =
+      priorityFields.filter(names.contains) + names.filter { !priorityFields.contains($0) }
     // Different digests imply different requests, so listing the requests too is redundant.
-    return known.contains(.digest) ? known.filter { $0 != .requests } : known
+    return orderedFields.contains(.digest)
+      ? orderedFields.filter { $0 != .requests } : orderedFields
   }
 
   /// Returns this copy's values for the fields in which the copies differ, such as `digest B`.
-  private func saysText(_ copy: SentCopy, _ fields: [MessageField.Kind]) -> String {
-    let own = formatter.fields(copy.message)
+  private func differingValuesText(_ copy: SentCopy, _ fields: [MessageField.Kind]) -> String {
+    let copyFields = formatter.fields(copy.message)
     return fields.prefix(3).map { kind in
-      let value = own.first { $0.kind == kind && !$0.isNested }?.brief ?? text(glyphs.empty)
-      return "\(kind.word) \(value)"
+      let value = copyFields.first { $0.kind == kind && !$0.isNested }?.brief ?? text(glyphs.empty)
+      return "\(kind.shortName) \(value)"
     }.joined(separator: ", ")
   }
 
@@ -255,65 +275,72 @@ extension MessageDrawing {
   func recipient(_ copy: SentCopy) -> LinkEndpoint {
     let isTwin =
       scene.inFlight.first { $0.id == copy.id }?.toTwin
-      ?? copy.traceEvents.contains(where: \.kind.isOfTwin)
-    return LinkEndpoint(name: copy.to, isTwin: isTwin)
+      ?? copy.traceEvents.contains(where: \.kind.isAtTwin)
+    return LinkEndpoint(principal: copy.to, isTwin: isTwin)
   }
 
   func copySpans(
-    _ copy: SentCopy, _ sending: SentMessage, _ columns: CopyColumns, _ width: Int
+    _ copy: SentCopy, _ sentMessage: SentMessage, _ columns: CopyColumns, _ width: Int
   ) -> [Span] {
     let isNew = copy.traceEvents.last?.step == world.step
-    let isOdd = copy.message != sending.copies.first?.message
-    let says = saysText(copy, columns.fields)
-    let cut = says.cut(columns: columns.says - 1, ellipsis: text(glyphs.ellipsis))
+    let differsFromFirst = copy.message != sentMessage.copies.first?.message
+    let values = differingValuesText(copy, columns.fields)
+    let truncatedValues = values.cut(
+      columns: columns.valueWidth - 1, ellipsis: text(glyphs.ellipsis))
     var spans = [
-      Span("#\(copy.id)".left(columns.number), .quiet),
-      Span("\(recipient(copy))".left(columns.to), Style(.plain, .bold)),
+      Span("#\(copy.id)".leftAligned(columns.idWidth), .quiet),
+      Span("\(recipient(copy))".leftAligned(columns.recipientWidth), Style(.plain, .bold)),
     ]
-    if columns.sent > 0 {
-      let first = copy.traceEvents.first?.time ?? sending.time
-      spans.append(Span("\(first.rounded) s".left(columns.sent)))
+    if columns.sendTimeWidth > 0 {
+      let sendTime = copy.traceEvents.first?.time ?? sentMessage.time
+      spans.append(Span("\(sendTime.rounded) s".leftAligned(columns.sendTimeWidth)))
     }
-    if columns.says > 0 {
-      spans += [Span(cut, isOdd ? .fault : .plain), Span("".left(columns.says - cut.columns))]
+    if columns.valueWidth > 0 {
+      spans += [
+        Span(truncatedValues, differsFromFirst ? .fault : .plain),
+        Span("".leftAligned(columns.valueWidth - truncatedValues.columns)),
+      ]
     }
-    let fate = fateText(copy)
-    spans += [Span(fate, .plain.changed(if: isNew)), Span("".left(columns.fate - fate.columns))]
-    if columns.mac > 0 {
-      let mac: Span = macLabel(copy, sending)
-      spans.append(Span(mac.text.left(columns.mac), mac.style))
+    let status = deliveryStatusText(copy)
+    spans += [
+      Span(status, .plain.changed(if: isNew)),
+      Span("".leftAligned(columns.statusWidth - status.columns)),
+    ]
+    if columns.macWidth > 0 {
+      let mac: Span = macLabel(copy, sentMessage)
+      spans.append(Span(mac.text.leftAligned(columns.macWidth), mac.style))
     }
-    return spans + fitting(width - spans.columns, verdictSpans(copy, sending))
+    return spans + fitting(width - spans.columns, verdictSpans(copy, sentMessage))
   }
 
-  private func fateText(_ copy: SentCopy) -> String {
-    let decided = copy.decided.map { "\($0.rounded) s" } ?? ""
+  private func deliveryStatusText(_ copy: SentCopy) -> String {
+    let outcomeTime = copy.finalStatusTime.map { "\($0.rounded) s" } ?? ""
     return switch copy.status {
     case .onItsWay(let due): "arrives \(due.rounded) s"
     case .held: "held"
-    case .lost(.withheld): "withheld \(decided)"
-    case .lost: "lost \(decided)"
-    default: "arrived \(decided)"
+    case .lost(.withheld): "withheld \(outcomeTime)"
+    case .lost: "lost \(outcomeTime)"
+    default: "arrived \(outcomeTime)"
     }
   }
 
   /// Returns alternative wordings of the recipient's verdict on a copy, longest first.
-  private func verdictSpans(_ copy: SentCopy, _ sending: SentMessage) -> [[Span]] {
+  private func verdictSpans(_ copy: SentCopy, _ sentMessage: SentMessage) -> [[Span]] {
     var notes = ""
     if copy.alteration != nil { notes += ", altered" }
     if let original = copy.original { notes += ", duplicate of #\(original)" }
-    let mark = text(scene.glyph(of: copy.status.mark))
+    let mark = text(scene.glyph(of: copy.status.category))
     switch copy.status {
-    case .judged(let finding):
-      return variants(finding).flatMap { first -> [[Span]] in
-        guard let later = copy.judgedLater else { return [first + [Span(notes)], first] }
-        let second = variants(later.finding).map {
-          first + [Span(", at \(later.time.rounded) s ")] + $0
+    case .judged(let result):
+      return verdictWordings(result).flatMap { first -> [[Span]] in
+        guard let laterVerdict = copy.judgedLater else { return [first + [Span(notes)], first] }
+        let second = verdictWordings(laterVerdict.finding).map {
+          first + [Span(", at \(laterVerdict.time.rounded) s ")] + $0
         }
         return second.map { $0 + [Span(notes)] } + second
       }
     case .lost(let loss):
-      let reason = formatter.reason(loss, sending.from, copy.to)
+      let reason = formatter.reason(loss, sentMessage.from, copy.to)
       return [[Span("\(mark) \(reason)\(notes)", .fault)]]
     case .held: return [[Span("\(mark) held back until released\(notes)", .quiet)]]
     default: return [[Span("\(mark) in flight\(notes)", .quiet)]]
@@ -322,16 +349,18 @@ extension MessageDrawing {
 
   /// Returns wordings of a rule result, longest first, such as `✗ rejected by rule
   /// within-watermarks`.
-  private func variants(_ finding: RuleResult) -> [[Span]] {
-    let mark = scene.mark(finding)
+  private func verdictWordings(_ result: RuleResult) -> [[Span]] {
+    let mark = scene.mark(result)
     let style = mark.style
-    let spare = finding.isSpareVote ? ", not needed" : ""
+    let notNeededSuffix = result.isSurplusVote ? ", not needed" : ""
     return [
-      [mark, Span(" \(finding.verdict.label) by rule \(finding.rule.name)\(spare)", style)],
-      [mark, Span(" \(finding.verdict.label) by \(finding.rule.name)\(spare)", style)],
-      [mark, Span(" \(finding.verdict.label)\(spare)", style)],
-      [mark, Span(" \(finding.verdict == .accepted ? "accepted" : finding.rule.name)", style)],
-      [mark, Span(" \(finding.verdict.label)", style)],
+      [
+        mark, Span(" \(result.verdict.label) by rule \(result.rule.name)\(notNeededSuffix)", style),
+      ],
+      [mark, Span(" \(result.verdict.label) by \(result.rule.name)\(notNeededSuffix)", style)],
+      [mark, Span(" \(result.verdict.label)\(notNeededSuffix)", style)],
+      [mark, Span(" \(result.verdict == .accepted ? "accepted" : result.rule.name)", style)],
+      [mark, Span(" \(result.verdict.label)", style)],
     ]
   }
 }

@@ -13,18 +13,18 @@ struct MessageTab: TabDefinition {
   /// The ID of the selected message copy; nil while no message has been sent.
   var id: Int?
   /// Whether the arrow keys scroll the details; otherwise they select among the copies.
-  var isReading = false
+  var isDetailsFocused = false
   /// How many lines of the details are scrolled out at the top.
   var scroll = 0
   /// The selected message with all its copies, as of the current step; nil if it has not been sent.
-  var sending: SentMessage?
+  var sentMessage: SentMessage?
   /// The step at which the selected message is sent, if that is after the current step.
-  var later: Int?
+  var futureSendStep: Int?
   /// The events that the selected copy's arrival caused in the same step.
   var consequences: [TraceEvent] = []
   /// Identifies the state for which `sentMessage`, `futureSendStep` and `consequences` were
   /// computed.
-  var moment: CacheKey?
+  var cacheKey: CacheKey?
 
   /// The copy, branch and step for which the details were computed.
   struct CacheKey: Hashable {
@@ -35,7 +35,7 @@ struct MessageTab: TabDefinition {
   }
 
   /// The selected recipient's copy of the message.
-  var copy: SentCopy? { id.flatMap { sending?.copy($0) } }
+  var copy: SentCopy? { id.flatMap { sentMessage?.copy($0) } }
 
   static let title = "Message"
   static let purpose = "the fields, signature and history of one message, which you can also alter"
@@ -48,30 +48,30 @@ struct MessageTab: TabDefinition {
       [.down, .character("j")], "↓ j", MessageAction.move(1), "copy",
       "select the next recipient's copy, then the next message", rank: 2),
     key(
-      [.tab, .backTab], "Tab", MessageAction.pane, "details",
+      [.tab, .backTab], "Tab", MessageAction.switchPane, "details",
       "switch the arrow keys between scrolling the details and selecting a copy",
       rank: 2),
   ]
 
   func selection(in scene: Scene) -> SelectedItem {
-    guard let sent = sending, let copy else {
+    guard let sent = sentMessage, let copy else {
       return .other(name: id.map { "#\($0), which has not been sent yet," } ?? "nothing")
     }
     return .copy(MessageCopy(id: copy.id, kind: copy.message.kind, from: sent.from, to: copy.to))
   }
 
   func actions(in scene: Scene) -> [OfferedAction] {
-    let isLater: Bool = sending == nil && later != nil
-    guard isLater || !scene.envelopes(of: selection(in: scene)).isEmpty else { return [] }
+    let isSentLater: Bool = sentMessage == nil && futureSendStep != nil
+    guard isSentLater || !scene.envelopes(of: selection(in: scene)).isEmpty else { return [] }
     return [
       OfferedAction(
         action: .onTab(MessageAction.alter),
-        title: isLater ? "Go to the step that sends it" : "Alter")
+        title: isSentLater ? "Go to the step that sends it" : "Alter")
     ]
   }
 
   func parts(_ scene: Scene, _ bodyLayout: BodyLayout) -> [ScreenPart] {
-    [MessageDrawing(scene: scene, tab: self).part(bodyLayout.above)]
+    [MessageDrawing(scene: scene, tab: self).part(bodyLayout.tabArea)]
   }
 
   mutating func open(from selection: SelectedItem, _ context: inout ActionContext) {
@@ -87,7 +87,7 @@ struct MessageTab: TabDefinition {
     -> Bool
   {
     let drawing: MessageDrawing = MessageDrawing(scene: context.scene, tab: self)
-    guard drawing.isInDetails(at: position, context.layout.above) else { return false }
+    guard drawing.isInDetails(at: position, context.layout.tabArea) else { return false }
     scrollDetails(by: distance, &context)
     return true
   }
@@ -98,7 +98,9 @@ struct MessageTab: TabDefinition {
     },
     query("message", as: "message #31", "show the fields and the history of a message") {
       tab, context, words in
-      words.firstNumber.map { MessageDrawing(scene: context.scene, tab: tab).journeyLines($0) }
+      words.firstNumber.map {
+        MessageDrawing(scene: context.scene, tab: tab).messageDetailLines($0)
+      }
     },
   ]
 }
@@ -106,17 +108,17 @@ struct MessageTab: TabDefinition {
 extension MessageDrawing {
   /// Returns plain-mode lines with a message's fields and its delivery history up to the current
   /// step.
-  fileprivate func journeyLines(_ id: Int) -> [String] {
-    guard let sending = history.sentMessage(of: id), let copy = sending.copy(id) else {
+  fileprivate func messageDetailLines(_ id: Int) -> [String] {
+    guard let sentMessage = history.sentMessage(of: id), let copy = sentMessage.copy(id) else {
       return ["#\(id) has not been sent yet"]
     }
     let formatter = scene.plainFormatter
     var lines = formatter.fields(copy.message).map { "\($0.name): \($0.value)" }
     let delivery: DeliveryFormatter = DeliveryFormatter(
-      copy, of: sending, to: recipient(copy), in: world, formatter)
+      copy, of: sentMessage, to: recipient(copy), in: world, formatter)
     for text in (delivery.hasMACs ? [delivery.authenticator] : []) + delivery.embeddedAuthenticators
     {
-      lines.append((text.heading.claim + text.heading.rest).trimmed)
+      lines.append((text.heading.headline + text.heading.detail).trimmed)
       lines += text.entries.map {
         "  MAC for \($0.receiver): key \($0.keyNumber), \($0.status.rawValue)"
           + ($0.tag.isEmpty ? "" : ", \($0.tag)")
@@ -125,7 +127,7 @@ extension MessageDrawing {
     lines += copy.traceEvents.map { formatter.plain($0) }
     if let envelope = world.inFlight.first(where: { $0.id == id }) {
       lines.append("in flight from \(envelope.from) to \(envelope.to)")
-      lines += world.alterations(of: envelope).filter { $0.obstacle == nil }
+      lines += world.alterations(of: envelope).filter { $0.unavailableReason == nil }
         .map { "possible alteration: \($0.command.text)" }
     }
     return lines
@@ -137,7 +139,7 @@ extension MessageDrawing {
     return scene.inFlight.map { envelope in
       let due = envelope.due.map { "arrives at \($0.rounded) s" } ?? "held back until released"
       return
-        formatter.numbered(envelope.id, envelope.message, envelope.from)
+        formatter.labelWithID(envelope.id, envelope.message, envelope.from)
         + " from \(envelope.link.ends.from) to \(envelope.link.ends.to), \(due)"
     }
   }

@@ -9,9 +9,9 @@ struct AlterationItem {
   /// A short name for the alteration.
   let title: String
   /// An explanation of the alteration's effect.
-  let sentence: String
+  let explanation: String
   /// The reason why the alteration is unavailable; nil if it can be applied.
-  let obstacle: CommandError?
+  let unavailableReason: CommandError?
 }
 
 /// The alterations that are offered for a message in flight.
@@ -19,18 +19,18 @@ extension World {
   /// Returns the alterations offered for this type of message, in the order in which the scenario
   /// language lists them.
   func alterations(of envelope: Envelope) -> [AlterationItem] {
-    tried(envelope).map { alteration in
+    candidateAlterations(envelope).map { alteration in
       let command = Command.alter(.number(envelope.id), alteration)
-      let told = alterationTexts(alteration, envelope)
+      let texts = alterationTexts(alteration, envelope)
       return AlterationItem(
-        command: command, title: told.title, sentence: told.sentence,
-        obstacle: obstacle(to: command))
+        command: command, title: texts.title, explanation: texts.sentence,
+        unavailableReason: validationError(for: command))
     }
   }
 
   /// Returns sample changes to each field of the message, followed by the alterations that apply to
   /// any message.
-  private func tried(_ envelope: Envelope) -> [Alteration] {
+  private func candidateAlterations(_ envelope: Envelope) -> [Alteration] {
     let message = envelope.message
     let fields: [Alteration] = message.kind.fields.flatMap { field -> [Alteration] in
       switch field {
@@ -47,7 +47,7 @@ extension World {
 
   /// Returns up to three other recent digests, the null request's digest, and a bogus digest.
   private func digests(otherThan digest: Digest?) -> [DigestName] {
-    let others = letters.indices.suffix(4).filter { letters[$0] != digest }
+    let others = requestLabels.indices.suffix(4).filter { requestLabels[$0] != digest }
     return others.suffix(3).map { .letter($0) } + [.null, .bogus]
   }
 
@@ -55,7 +55,8 @@ extension World {
     _ alteration: Alteration, _ envelope: Envelope
   ) -> (title: String, sentence: String) {
     let (from, to, kind) = (envelope.from, envelope.to, envelope.message.kind)
-    let brings = kind == .prePrepare ? " The matching requests are attached if they are known." : ""
+    let attachmentNote =
+      kind == .prePrepare ? " The matching requests are attached if they are known." : ""
     let verb: String = envelope.message.authenticator.isEmpty ? "sign" : "authenticate"
     switch alteration {
     case .view(let view):
@@ -95,12 +96,12 @@ extension World {
     case .digest(.null):
       return (
         "use the null request",
-        "The message names the null request, which does nothing (section 4.4).\(brings)"
+        "The message names the null request, which does nothing (section 4.4).\(attachmentNote)"
       )
     case .digest(let name):
       return (
         "change the digest",
-        "The message to \(to) names \(name.text), unlike the copies for other recipients.\(brings)"
+        "The message to \(to) names \(name.text), unlike the copies for other recipients.\(attachmentNote)"
       )
     case .sender(let other):
       return (
@@ -109,12 +110,12 @@ extension World {
           + "The rule authentic rejects it."
       )
     case .result(let result):
-      let isWeak: Bool =
+      let needsOnlyWeakQuorum: Bool =
         envelope.message.replyKind == .committed && !settings.needsReplyQuorum
       return (
         "change the result",
         "The reply claims that the result is \(result). A client accepts a result only from "
-          + "\(settings.need(isWeak ? .replies : .quorum)) matching replies."
+          + "\(settings.voteRequirement(for: needsOnlyWeakQuorum ? .replies : .quorum)) matching replies."
       )
     case .withheld: return ("withhold it", "\(from) never sends the message to \(to).")
     case .repeated(let duration):

@@ -32,10 +32,10 @@ struct NetworkLayout {
   private static let clientWidth: Int = 9
 
   init(_ region: Region, replicas: [ReplicaID], clients: [ClientID], hub: ReplicaID) {
-    let least: Size =
+    let minimumRingSize: Size =
       replicas.count <= 4 ? Size(columns: 60, rows: 9) : Size(columns: 110, rows: 24)
-    if let ring = Self.rings[replicas.count], region.columns >= least.columns,
-      region.rows >= least.rows,
+    if let ring = Self.rings[replicas.count], region.columns >= minimumRingSize.columns,
+      region.rows >= minimumRingSize.rows,
       clients.count <= region.rows / 3
     {
       placeRing(ring, in: region, replicas, clients)
@@ -68,14 +68,15 @@ struct NetworkLayout {
     }
     // The links between replicas come first.
     for (index, other) in nodes.enumerated() {
-      for one in nodes.prefix(min(index, replicas.count)) {
-        let ends: [Position] = [one, other].map {
+      for replicaNode in nodes.prefix(min(index, replicas.count)) {
+        let ends: [Position] = [replicaNode, other].map {
           $0.region.centred(Size(columns: 1, rows: 1)).origin
         }
         guard
-          let segment = Segment(from: ends[0], to: ends[1]).between(one.region, and: other.region)
+          let segment = Segment(from: ends[0], to: ends[1]).between(
+            replicaNode.region, and: other.region)
         else { continue }
-        links.append(Edge(pair: NodePair(one.name, other.name), segment: segment))
+        links.append(Edge(pair: NodePair(replicaNode.name, other.name), segment: segment))
       }
     }
   }
@@ -85,25 +86,27 @@ struct NetworkLayout {
     guard region.rows > 0, !others.isEmpty else { return }
     let sides: Int = others.count > region.rows ? 2 : 1
     let perSide: Int = min((others.count + sides - 1) / sides, region.rows)
-    let pitch: Int = min(region.rows / perSide, 3)
-    let area: Region = region.centred(Size(columns: region.columns, rows: max(perSide * pitch, 5)))
+    let rowSpacing: Int = min(region.rows / perSide, 3)
+    let area: Region = region.centred(
+      Size(columns: region.columns, rows: max(perSide * rowSpacing, 5)))
     let size: Size = Size(columns: region.columns >= 60 * sides ? 18 : 8, rows: area.rows)
     let centre: Region = sides == 1 ? Region(origin: area.origin, size: size) : area.centred(size)
     let width: Int = (region.columns - centre.columns) / sides >= 44 ? 22 : Self.clientWidth
     nodes = [Node(name: .replica(id), region: centre)]
     for (index, name) in others.prefix(sides * perSide).enumerated() {
-      let y: Int = area.y + index % perSide * pitch + pitch / 2
+      let y: Int = area.y + index % perSide * rowSpacing + rowSpacing / 2
       let isLeft: Bool = sides == 2 && index < perSide
-      let place: Region = Region(
+      let nodeRegion: Region = Region(
         x: isLeft ? area.x : area.endX - width, y: y, columns: width, rows: 1)
-      let near: Position = Position(x: isLeft ? centre.x - 1 : centre.endX, y: y)
-      let far: Position = Position(x: isLeft ? place.endX : place.x - 2, y: y)
+      let hubEnd: Position = Position(x: isLeft ? centre.x - 1 : centre.endX, y: y)
+      let nodeEnd: Position = Position(x: isLeft ? nodeRegion.endX : nodeRegion.x - 2, y: y)
       let pair: NodePair = NodePair(.replica(id), name)
-      nodes.append(Node(name: name, region: place))
+      nodes.append(Node(name: name, region: nodeRegion))
       links.append(
         Edge(
           pair: pair,
-          segment: pair.first == name ? Segment(from: far, to: near) : Segment(from: near, to: far))
+          segment: pair.first == name
+            ? Segment(from: nodeEnd, to: hubEnd) : Segment(from: hubEnd, to: nodeEnd))
       )
     }
   }

@@ -22,12 +22,12 @@ struct NetworkPicture {
   var faults: [NodePair: (condition: LinkCondition, only: Link?)] = [:]
   private(set) var labels: [Label] = []
   /// The number of in-flight messages that have no label.
-  var unlabelled: Int = 0
-  private var taken: LabelPlacer
+  var unlabelledCount: Int = 0
+  private var labelPlacer: LabelPlacer
 
   init(_ region: Region, _ layout: NetworkLayout) {
     (self.region, self.layout) = (region, layout)
-    taken = LabelPlacer(region, obstacles: layout.nodes.map(\.region), gap: 2)
+    labelPlacer = LabelPlacer(region, obstacles: layout.nodes.map(\.region), gap: 2)
   }
 
   /// Places a label, using the first of `texts` that fits over one of `cells`; returns false if
@@ -40,10 +40,11 @@ struct NetworkPicture {
   ) -> Bool {
     for spans in texts {
       for cell in cells {
-        guard let place = taken.claim(width: spans.columns, over: cell, lead: lead) else {
+        guard let labelRegion = labelPlacer.claim(width: spans.columns, over: cell, lead: lead)
+        else {
           continue
         }
-        labels.append(Label(region: place, spans: spans, pair: pair, messages: messages))
+        labels.append(Label(region: labelRegion, spans: spans, pair: pair, messages: messages))
         return true
       }
     }
@@ -56,8 +57,8 @@ extension NetworkDrawing {
   func networkLayout(_ region: Region) -> NetworkLayout {
     var hub: ReplicaID = scene.replica
     // Move the hub if necessary, so that the selected message stays visible.
-    if let chosen = selectedMessage, ![chosen.from, chosen.to].contains(.replica(hub)),
-      case .replica(let id) = min(chosen.from, chosen.to)
+    if let selected = selectedMessage, ![selected.from, selected.to].contains(.replica(hub)),
+      case .replica(let id) = min(selected.from, selected.to)
     {
       hub = id
     }
@@ -66,7 +67,7 @@ extension NetworkDrawing {
       clients: world.clients.map(\.id), hub: hub)
   }
 
-  var selectedMessage: Envelope? { scene.listedCopy }
+  var selectedMessage: Envelope? { scene.selectedInFlightMessage }
 
   func networkPicture(_ region: Region) -> NetworkPicture {
     var picture: NetworkPicture = NetworkPicture(
@@ -76,16 +77,18 @@ extension NetworkDrawing {
         NodePair($0.from, $0.to)
       }
       for edge in picture.layout.links {
-        guard let own = links[edge.pair] else { continue }
-        picture.faults[edge.pair] = (condition, own.count == 1 ? own[0] : nil)
+        guard let affectedLinks = links[edge.pair] else { continue }
+        picture.faults[edge.pair] = (condition, affectedLinks.count == 1 ? affectedLinks[0] : nil)
       }
     }
     addMessages(to: &picture)
     for edge in picture.layout.links where picture.showsFault(of: edge.pair) {
-      guard let (condition, only) = picture.faults[edge.pair] else { continue }
+      guard let (condition, onlyDirection) = picture.faults[edge.pair] else { continue }
       let mark: String = condition.kind >= .cut ? text(glyphs.refused) + " " : ""
       let texts: [String] =
-        (only.map { ["\(condition.text) to \($0.to)"] } ?? []) + [condition.text, condition.word]
+        (onlyDirection.map { ["\(condition.text) to \($0.to)"] } ?? []) + [
+          condition.text, condition.kindName,
+        ]
       _ = picture.add(
         texts.map { [Span(mark + $0, style(condition))] },
         over: edge.segment.cells(near: 0.5, within: 0.5), lead: 0.5, edge.pair, [])
@@ -94,62 +97,65 @@ extension NetworkDrawing {
   }
 
   /// The messages in flight at the instant on the screen, the selected one first.
-  private var travelling: [Envelope] {
-    let gone: [Envelope] = (scene.playback.stepAnimation?.inFlight ?? []).filter { old in
+  private var visibleMessages: [Envelope] {
+    let justRemoved: [Envelope] = (scene.playback.stepAnimation?.inFlight ?? []).filter { old in
       !scene.inFlight.contains { $0.id == old.id }
     }
     let all: [Envelope] =
       scene.playback.stepAnimation == nil
       ? scene.inFlight
-      : (gone + scene.inFlight).filter { $0.sent <= scene.now && $0.due ?? scene.now >= scene.now }
-    guard let chosen = selectedMessage?.id else { return all }
-    return all.filter { $0.id == chosen } + all.filter { $0.id != chosen }
+      : (justRemoved + scene.inFlight).filter {
+        $0.sent <= scene.now && $0.due ?? scene.now >= scene.now
+      }
+    guard let selectedID = selectedMessage?.id else { return all }
+    return all.filter { $0.id == selectedID } + all.filter { $0.id != selectedID }
   }
 
   /// Returns the fraction of its link that a message has travelled; a held message stays near its
   /// sender.
-  func travelled(_ envelope: Envelope) -> Double {
+  func travelledFraction(_ envelope: Envelope) -> Double {
     envelope.due.map { scene.now.fraction(from: envelope.sent, to: $0) } ?? 0.2
   }
 
   private func addMessages(to picture: inout NetworkPicture) {
-    var groups: [(messages: [Envelope], cell: Position, way: Segment)] = []
+    var groups: [(messages: [Envelope], cell: Position, path: Segment)] = []
     let segments: [NodePair: Segment] = Dictionary(
       uniqueKeysWithValues: picture.layout.links.map { ($0.pair, $0.segment) })
-    for envelope in travelling {
+    for envelope in visibleMessages {
       guard let segment = segments[NodePair(envelope.from, envelope.to)] else {
-        picture.unlabelled += 1
+        picture.unlabelledCount += 1
         continue
       }
-      let way: Segment =
+      let path: Segment =
         envelope.from < envelope.to ? segment : Segment(from: segment.end, to: segment.start)
-      let cell: Position = way.cell(at: travelled(envelope))
+      let cell: Position = path.cell(at: travelledFraction(envelope))
       // Messages that are too close together for separate labels share one label.
-      let near: Int? = groups.firstIndex {
+      let nearbyGroup: Int? = groups.firstIndex {
         $0.cell.y == cell.y && abs($0.cell.x - cell.x) < 20 && $0.messages[0].link == envelope.link
       }
-      if let near {
-        groups[near].messages.append(envelope)
+      if let nearbyGroup {
+        groups[nearbyGroup].messages.append(envelope)
       } else {
-        groups.append(([envelope], cell, way))
+        groups.append(([envelope], cell, path))
       }
     }
-    for (messages, _, way) in groups {
+    for (messages, _, path) in groups {
       let first: Envelope = messages[0]
-      let width: Int = way.end.x - way.start.x
-      let isLevel: Bool = abs(width) > 3 * abs(way.end.y - way.start.y)
+      let width: Int = path.end.x - path.start.x
+      let isHorizontal: Bool = abs(width) > 3 * abs(path.end.y - path.start.y)
       let arrow: Unicode.Scalar =
-        isLevel
+        isHorizontal
         ? width > 0 ? glyphs.arrowRight : glyphs.arrowLeft
-        : way.end.y > way.start.y ? glyphs.arrowDown : glyphs.arrowUp
-      let lead: Double = !isLevel ? 0.5 : width > 0 ? travelled(first) : 1 - travelled(first)
+        : path.end.y > path.start.y ? glyphs.arrowDown : glyphs.arrowUp
+      let lead: Double =
+        !isHorizontal ? 0.5 : width > 0 ? travelledFraction(first) : 1 - travelledFraction(first)
       let texts: [[Span]] = messageLabels(
         messages, arrow: arrow, namesEnds: picture.layout.hub == nil)
       // The selected message is placed first, and its label may go anywhere on its link.
-      let cells: [Position] = way.cells(
-        near: travelled(first), within: first.id == selectedMessage?.id ? 1 : 0.4)
+      let cells: [Position] = path.cells(
+        near: travelledFraction(first), within: first.id == selectedMessage?.id ? 1 : 0.4)
       if !picture.add(texts, over: cells, lead: lead, NodePair(first.from, first.to), messages) {
-        picture.unlabelled += messages.count
+        picture.unlabelledCount += messages.count
       }
     }
   }
@@ -169,12 +175,13 @@ extension NetworkDrawing {
       [Span((first.isHeld ? "held " : "") + first.message.kind.rawValue, style)]
       + (first.message.requestDigest.map { [Span(" ", style), scene.badge($0, padded: false)] }
         ?? [])
-    let others: String = messages.count > 1 ? " +\(messages.count - 1)" : ""
+    let extraCountSuffix: String = messages.count > 1 ? " +\(messages.count - 1)" : ""
     let ends: String =
       namesEnds ? " \(first.link.ends.from)\(text(glyphs.sent))\(first.link.ends.to)" : ""
-    let held: [[Span]] = first.isHeld ? [[Span("held " + first.message.kind.short, style)]] : []
-    return ([body, Array(body.prefix(1))] + held).map { name in
-      let label: [Span] = [Span("[", style)] + name + [Span(others + ends + "]", style)]
+    let heldLabels: [[Span]] =
+      first.isHeld ? [[Span("held " + first.message.kind.abbreviation, style)]] : []
+    return ([body, Array(body.prefix(1))] + heldLabels).map { name in
+      let label: [Span] = [Span("[", style)] + name + [Span(extraCountSuffix + ends + "]", style)]
       return arrow == glyphs.arrowRight
         ? label + [Span(text(arrow), style)] : [Span(text(arrow), style)] + label
     }

@@ -4,8 +4,8 @@ internal import PBFT
 struct NodePair: Hashable, Sendable {
   let first, second: Principal
 
-  init(_ one: Principal, _ other: Principal) {
-    (first, second) = (min(one, other), max(one, other))
+  init(_ node: Principal, _ otherNode: Principal) {
+    (first, second) = (min(node, otherNode), max(node, otherNode))
   }
 }
 
@@ -19,7 +19,7 @@ enum NetworkAction: TabAction {
     case .chooseLink(let pair): tab.link = pair
     case .moveLink(let distance):
       let pairs: [NodePair] = NetworkDrawing(scene: context.scene).networkLayout(
-        context.layout.rest
+        context.layout.tabContent
       ).links.map(\.pair)
       let next: Int =
         (tab.link.flatMap(pairs.firstIndex) ?? (distance > 0 ? -1 : pairs.count)) + distance

@@ -16,7 +16,7 @@ struct NetworkDrawing: Drawing {
       for edge in shownLinks(picture) {
         drawLink(&buffer, edge, picture.faults[edge.pair]?.condition)
       }
-      let n: SequenceNumber = scene.discussedSequence
+      let n: SequenceNumber = scene.focusedSequence
       for node in picture.layout.nodes { drawNode(&buffer, node, n) }
       for label in picture.labels { buffer.put(label.spans, at: label.region.origin) }
       drawCaption(&buffer, region.split(bottom: 1).bottom.inset(horizontally: 1), picture, n)
@@ -28,7 +28,7 @@ struct NetworkDrawing: Drawing {
   /// A ring shows a client's link only if it leads to the primary, is selected, or has a fault or
   /// label to show.
   private func shownLinks(_ picture: NetworkPicture) -> [NetworkLayout.Edge] {
-    let shown: [NetworkLayout.Edge] = picture.layout.links.filter { edge in
+    let visibleEdges: [NetworkLayout.Edge] = picture.layout.links.filter { edge in
       guard picture.layout.hub == nil, picture.hasClient(edge.pair),
         case .replica(let id) = edge.pair.first
       else { return true }
@@ -38,7 +38,7 @@ struct NetworkDrawing: Drawing {
     func rank(_ edge: NetworkLayout.Edge) -> Int {
       edge.pair == link ? 2 : picture.faults[edge.pair] == nil ? 0 : 1
     }
-    return shown.sorted { rank($0) < rank($1) }
+    return visibleEdges.sorted { rank($0) < rank($1) }
   }
 
   /// Draws a link: dotted if healthy, dashed if slow, with gaps if lossy, and as two stubs if cut.
@@ -68,11 +68,11 @@ struct NetworkDrawing: Drawing {
     case .client(let id):
       let client: Client = world.clients[id.index]
       let name: Span = Span("\(id) ", Style(.client, .bold))
-      let room: Int = region.columns - name.columns
+      let availableWidth: Int = region.columns - name.columns
       let waiting: Span =
         world.hasOnlyDigests(at: client)
-        ? Span(fitting(room, ["digests only", "digests", "dig.", "dig"]), Style(.notice))
-        : scene.voteLabel(world.replyVotes(at: client), width: room)
+        ? Span(fitting(availableWidth, ["digests only", "digests", "dig.", "dig"]), Style(.notice))
+        : scene.voteLabel(world.replyVotes(at: client), width: availableWidth)
       let state: Span =
         client.outstanding != nil
         ? waiting
@@ -80,7 +80,7 @@ struct NetworkDrawing: Drawing {
       scene.put(&buffer, [fitting(region.columns, [[name, state], [name]])], in: region)
     case .replica(let id) where region.rows < 3:
       let name: Span = scene.nameLabel(id, width: world.isCrashed(id) ? region.columns : 5)
-      let start: [Span] = [name, Span("".left(6 - name.columns))]
+      let start: [Span] = [name, Span("".leftAligned(6 - name.columns))]
       let states: [[Span]] =
         world.isCrashed(id)
         ? []
@@ -92,19 +92,20 @@ struct NetworkDrawing: Drawing {
       let timer: Span = scene.timerBar(id, width: width - (region.rows < 5 ? 8 : 6))
       // A box with few rows shows a running timer in its bottom border, unless the replica is
       // changing view.
-      let timed: [[Span]] =
+      let timerFooters: [[Span]] =
         region.rows < 5 && !timer.text.isEmpty && world.summary(of: id).isActive
         ? [["timer ", timer]] : []
       scene.drawReplicaFrame(
         &buffer, region, id,
-        foot: fitting(width, timed + [[scene.viewLabel(id, width: width)], []])
+        foot: fitting(width, timerFooters + [[scene.viewLabel(id, width: width)], []])
       ) { buffer, inside in
-        let number: Span = Span("seq \(n.number) ")
+        let sequenceLabel: Span = Span("seq \(n.number) ")
         let phase: [Span] = scene.phaseLine(
-          n, at: id, width: width - (width >= 20 ? number.columns : 0))
+          n, at: id, width: width - (width >= 20 ? sequenceLabel.columns : 0))
 
         let lines: [[Span]] = [
-          fitting(width, [[number] + phase, phase, [scene.badge(world.progress(of: n, at: id))]]),
+          fitting(
+            width, [[sequenceLabel] + phase, phase, [scene.badge(world.progress(of: n, at: id))]]),
           [scene.quorumLabel(n, at: id, width: width)],
           timer.text.isEmpty || region.rows < 5 ? [] : ["timer ", timer],
         ]
@@ -119,38 +120,40 @@ struct NetworkDrawing: Drawing {
     _ buffer: inout CellBuffer, _ row: Region, _ picture: NetworkPicture, _ n: SequenceNumber
   ) {
     guard row.rows > 0 else { return }
-    let more: [Span] =
-      picture.unlabelled > 0 ? [Span("  +\(picture.unlabelled) more in flight", .quiet)] : []
-    buffer.put(more, endingAt: row.endX, y: row.y)
+    let unlabelledNote: [Span] =
+      picture.unlabelledCount > 0
+      ? [Span("  +\(picture.unlabelledCount) more in flight", .quiet)] : []
+    buffer.put(unlabelledNote, endingAt: row.endX, y: row.y)
     var subjects: [String] = picture.layout.hub.map { ["Traffic of \($0), seq \(n.number)"] } ?? []
     var keys: [(Action, String)] =
       scene.tab != .network
-      ? display.hasRoomForBothPictures || scene.tab != .cluster
-        ? [] : [(.onTab(ClusterAction.swapPicture), "diagram")]
+      ? display.fitsNetworkAndDiagram || scene.tab != .cluster
+        ? [] : [(.onTab(ClusterAction.swapNetworkAndDiagram), "diagram")]
       : (subjects.isEmpty ? [] : [(.nextPane, "next replica")]) + [
         (.down, "select a message"), (.onTab(NetworkAction.moveLink(1)), "select a link"),
       ]
     if let pair = link {
       subjects = ["Link between \(pair.first) and \(pair.second)"]
       keys = [(.delay, "delay"), (.drop, "cut"), (.hold, "hold"), (.restart, "heal")]
-    } else if let chosen = selectedMessage {
+    } else if let selected = selectedMessage {
       subjects = [
-        scene.description(chosen), "#\(chosen.id) from \(chosen.from) to \(chosen.to)",
-        "#\(chosen.id)",
+        scene.description(selected), "#\(selected.id) from \(selected.from) to \(selected.to)",
+        "#\(selected.id)",
       ]
       keys = [
         (.actions, "actions"), (.deliver, "deliver"), (.drop, "drop"),
-        (.hold, chosen.isHeld ? "release" : "hold"),
+        (.hold, selected.isHeld ? "release" : "hold"),
       ]
-    } else if !scene.net.groups.isEmpty {
-      subjects = [scene.net.sentences[0]] + subjects
+    } else if !scene.network.groups.isEmpty {
+      subjects = [scene.network.sentences[0]] + subjects
     }
-    let starts: [[Span]] = subjects.isEmpty ? [[]] : subjects.map { [Span($0 + "   ")] }
+    let prefixes: [[Span]] = subjects.isEmpty ? [[]] : subjects.map { [Span($0 + "   ")] }
     let lines: [[Span]] = (0...keys.count).reversed().flatMap { count in
-      starts.map { $0 + scene.keyHints(keys.prefix(count)) }
+      prefixes.map { $0 + scene.keyHints(keys.prefix(count)) }
     }
     scene.put(
-      &buffer, [fitting(row.columns - more.columns, lines)], in: row.inset(right: more.columns))
+      &buffer, [fitting(row.columns - unlabelledNote.columns, lines)],
+      in: row.inset(right: unlabelledNote.columns))
   }
 
   private func networkTarget(at position: Position, _ region: Region) -> ClickTarget? {

@@ -21,10 +21,11 @@ struct NetworkTab: TabDefinition {
   ]
 
   static let queries: [TabQuery] = [
-    query("network", "list the faulty links and the messages in flight") { tab, context, rest in
-      guard rest.isEmpty else { return nil }
+    query("network", "list the faulty links and the messages in flight") {
+      tab, context, arguments in
+      guard arguments.isEmpty else { return nil }
       let scene: Scene = context.scene
-      return (scene.net.sentences.isEmpty ? ["all links work"] : scene.net.sentences)
+      return (scene.network.sentences.isEmpty ? ["all links work"] : scene.network.sentences)
         + (scene.inFlight.isEmpty
           ? ["no message is in flight"] : scene.inFlight.map(scene.description))
     }
@@ -34,19 +35,19 @@ struct NetworkTab: TabDefinition {
   static let messageHint: String = "press ↓ to select one"
 
   func selection(in scene: Scene) -> SelectedItem {
-    guard let link, scene.cursor.focus == .replicas else { return scene.replicaOrListedCopy }
+    guard let link, scene.cursor.focus == .replicas else { return scene.selectedReplicaOrMessage }
     return .link(link)
   }
 
   mutating func clearSelection() { link = nil }
 
   func parts(_ scene: Scene, _ bodyLayout: BodyLayout) -> [ScreenPart] {
-    [NetworkDrawing(scene: scene, link: link).part("page", bodyLayout.rest)]
+    [NetworkDrawing(scene: scene, link: link).part("page", bodyLayout.tabContent)]
       + InFlightDrawing(scene: scene).parts(bodyLayout)
   }
 
-  func region(ofCopy id: Int, in page: Region, _ scene: Scene) -> Region? {
-    NetworkDrawing(scene: scene, link: link).networkPicture(page).labels.first {
+  func region(ofCopy id: Int, in tabRegion: Region, _ scene: Scene) -> Region? {
+    NetworkDrawing(scene: scene, link: link).networkPicture(tabRegion).labels.first {
       $0.messages.contains { $0.id == id }
     }?.region
   }

@@ -5,7 +5,7 @@ internal import Simulation
 /// One line of the Quorums tab's vote table.
 enum QuorumLine: Hashable {
   /// A section header, with the vote type, the number of votes needed, and each replica's tally.
-  case head(VoteKind)
+  case header(VoteKind)
   case voteStatuses(VoteRow)
 }
 
@@ -14,78 +14,80 @@ struct QuorumSection {
   let kind: VoteKind
   let rows: [VoteRow]
   /// Whether the selected replica still needs votes of this kind.
-  let isLackedHere: Bool
-  let isLacked: Bool
+  let isIncompleteAtSelectedReplica: Bool
+  let isIncompleteAtAnyReplica: Bool
 }
 
 /// The rows and sections that the Quorums tab shows for one sequence number.
 struct QuorumsContent {
   let table: QuorumTable
   let proposals: [VoteRow]
-  let parts: [QuorumSection]
+  let sections: [QuorumSection]
   let replies: [VoteRow]
 
   /// Every row of votes, from the top.
-  var rows: [VoteRow] { proposals + parts.flatMap(\.rows) + replies }
+  var rows: [VoteRow] { proposals + sections.flatMap(\.rows) + replies }
 
   /// Returns at most `count` lines, giving priority to each replica's totals, then the selected or
   /// missing votes, the replies, and the other votes.
   func lines(_ count: Int, selected: VoteRow?) -> [QuorumLine] {
-    var room = count - proposals.count - parts.count
+    var availableRows = count - proposals.count - sections.count
     var replies = selected.map(replies.contains) == true ? replies : []
-    replies = Array(replies.prefix(max(room, 0)))
-    room -= replies.count
-    var shown = parts.map { _ in [VoteRow]() }
-    let opened = opened(selected)
-    if let opened {
-      let rows = parts[opened].rows
-      let place = selected.flatMap { rows.firstIndex(of: $0) } ?? 0
-      let seen = max(min(room, rows.count), 0)
-      let first = ListViewport.first(centring: place, of: rows.count, in: seen)
-      shown[opened] = Array(rows.dropFirst(first).prefix(seen))
-      room -= seen
+    replies = Array(replies.prefix(max(availableRows, 0)))
+    availableRows -= replies.count
+    var visibleRows = sections.map { _ in [VoteRow]() }
+    let priorityIndex = prioritySection(selected)
+    if let priorityIndex {
+      let rows = sections[priorityIndex].rows
+      let selectedIndex = selected.flatMap { rows.firstIndex(of: $0) } ?? 0
+      let visibleCount = max(min(availableRows, rows.count), 0)
+      let first = ListViewport.first(centring: selectedIndex, of: rows.count, in: visibleCount)
+      visibleRows[priorityIndex] = Array(rows.dropFirst(first).prefix(visibleCount))
+      availableRows -= visibleCount
     }
     if replies.isEmpty {
-      replies = Array(self.replies.prefix(max(room, 0)))
-      room -= replies.count
+      replies = Array(self.replies.prefix(max(availableRows, 0)))
+      availableRows -= replies.count
     }
-    for index in parts.indices where index != opened && parts[index].rows.count <= room {
-      shown[index] = parts[index].rows
-      room -= parts[index].rows.count
+    for index in sections.indices
+    where index != priorityIndex && sections[index].rows.count <= availableRows {
+      visibleRows[index] = sections[index].rows
+      availableRows -= sections[index].rows.count
     }
-    let middle = parts.indices.flatMap { index in
-      [QuorumLine.head(parts[index].kind)] + shown[index].map(QuorumLine.voteStatuses)
+    let sectionLines = sections.indices.flatMap { index in
+      [QuorumLine.header(sections[index].kind)] + visibleRows[index].map(QuorumLine.voteStatuses)
     }
-    let all = proposals.map(QuorumLine.voteStatuses) + middle + replies.map(QuorumLine.voteStatuses)
+    let all =
+      proposals.map(QuorumLine.voteStatuses) + sectionLines + replies.map(QuorumLine.voteStatuses)
     return Array(all.prefix(max(count, 0)))
   }
 
   /// Returns the index of the section whose votes are shown first when space is short.
-  private func opened(_ selected: VoteRow?) -> Int? {
-    parts.firstIndex { part in selected.map(part.rows.contains) ?? false }
-      ?? parts.firstIndex { $0.isLackedHere && !$0.rows.isEmpty }
-      ?? parts.firstIndex { $0.isLacked && !$0.rows.isEmpty }
-      ?? parts.lastIndex { $0.kind == .commit } ?? parts.indices.last
+  private func prioritySection(_ selected: VoteRow?) -> Int? {
+    sections.firstIndex { section in selected.map(section.rows.contains) ?? false }
+      ?? sections.firstIndex { $0.isIncompleteAtSelectedReplica && !$0.rows.isEmpty }
+      ?? sections.firstIndex { $0.isIncompleteAtAnyReplica && !$0.rows.isEmpty }
+      ?? sections.lastIndex { $0.kind == .commit } ?? sections.indices.last
   }
 }
 
 extension QuorumsDrawing {
   /// The tab's content for the displayed sequence number.
   var quorumsContent: QuorumsContent {
-    let number = shownNumber
-    let strays = tab.strays
-    var table = QuorumTable(number, in: world, recalling: strays)
+    let displayedSequence = shownSequence
+    let uncountedVotes = tab.uncountedVotes
+    var table = QuorumTable(displayedSequence, in: world, using: uncountedVotes)
     if table.isDiscarded {
       // The votes have been garbage-collected, so show the CHECKPOINT messages of the stable
       // checkpoint instead.
-      let stable = world.pbftReplicas.map(\.low).min() ?? number
+      let stable = world.pbftReplicas.map(\.low).min() ?? displayedSequence
       let replies = table.replies
-      table = QuorumTable(max(stable, SequenceNumber(1)), in: world, recalling: strays)
+      table = QuorumTable(max(stable, SequenceNumber(1)), in: world, using: uncountedVotes)
       return QuorumsContent(
-        table: table, proposals: [], parts: [part(table.checkpoints, table)],
+        table: table, proposals: [], sections: [section(table.checkpoints, table)],
         replies: replies.map { .reply($0.request) })
     }
-    let isTaken = table.checkpoints.rows.contains { row in
+    let hasCheckpointVotes = table.checkpoints.rows.contains { row in
       row.statuses.contains {
         if case .absent = $0.state { false } else { $0.state != .discarded }
       }
@@ -93,20 +95,20 @@ extension QuorumsDrawing {
     return QuorumsContent(
       table: table,
       proposals: table.proposals.rows.map { .vote(.prePrepare, $0.sender) },
-      parts: [part(table.prepares, table), part(table.commits, table)]
-        + (isTaken ? [part(table.checkpoints, table)] : []),
+      sections: [section(table.prepares, table), section(table.commits, table)]
+        + (hasCheckpointVotes ? [section(table.checkpoints, table)] : []),
       replies: table.replies.map { .reply($0.request) })
   }
 
-  private func part(_ block: QuorumBlock, _ table: QuorumTable) -> QuorumSection {
-    func isLacked(_ column: QuorumColumn) -> Bool {
+  private func section(_ block: QuorumBlock, _ table: QuorumTable) -> QuorumSection {
+    func isIncomplete(_ column: QuorumColumn) -> Bool {
       block.voteKind == .checkpoint
         ? !column.isStable : !column.isDiscarded && !column.tally(block.voteKind).isReached
     }
     return QuorumSection(
       kind: block.voteKind, rows: block.rows.map { .vote(block.voteKind, $0.sender) },
-      isLackedHere: isLacked(table.columns[scene.replica.index]),
-      isLacked: table.columns.contains(where: isLacked))
+      isIncompleteAtSelectedReplica: isIncomplete(table.columns[scene.replica.index]),
+      isIncompleteAtAnyReplica: table.columns.contains(where: isIncomplete))
   }
 
   /// Every selectable vote of the focused replica, from the top.
@@ -122,12 +124,12 @@ extension QuorumTable {
   /// Returns the status of a row's vote by column index; columns for twins (second instances of a
   /// replica) come last.
   func voteStatus(_ row: VoteRow, in column: Int) -> VoteStatus? {
-    let lamps =
+    let statuses =
       switch row {
       case .vote(let kind, let sender): block(kind).rows.first { $0.sender == sender }?.statuses
       case .reply(let request): replies.first { $0.request == request }?.statuses
       }
-    guard let lamps, lamps.indices.contains(column) else { return nil }
-    return lamps[column]
+    guard let statuses, statuses.indices.contains(column) else { return nil }
+    return statuses[column]
   }
 }

@@ -31,49 +31,51 @@ extension QuorumsTab {
   fileprivate mutating func perform(_ action: QuorumsAction, _ context: inout ActionContext) {
     let (world, replica): (World, ReplicaID) = (context.world, context.cursor.replica)
     guard world.supports(.certificates) else {
-      if case .move(let distance) = action { return moveTallies(by: distance, &context) }
+      if case .move(let distance) = action {
+        return moveCrashTolerantSequence(by: distance, &context)
+      }
       return context.refuse(
         "this key inspects PBFT certificates, and \(world.protocolName) has none")
     }
     switch action {
-    case .move(let distance): moveNumber(by: distance, &context)
+    case .move(let distance): moveSequence(by: distance, &context)
     case .nextVoteStatus: selectNextVote(&context)
     case .voteStatus(let row, let id):
       context.cursor.select(id)
-      voteStatus = row
+      selectedVoteRow = row
     case .why:
-      let shownNumber: SequenceNumber = drawing(context.scene).shownNumber
-      guard world.askedNumbers(at: replica).contains(shownNumber.number) else {
+      let shownSequence: SequenceNumber = drawing(context.scene).shownSequence
+      guard world.queryableSequences(at: replica).contains(shownSequence.number) else {
         let low: SequenceNumber = world.summary(of: replica).watermarks?.lowerBound ?? .zero
-        let why =
-          shownNumber <= low
-          ? "\(replica) has executed \(shownNumber.label) and discarded its messages, because its low "
+        let reason =
+          shownSequence <= low
+          ? "\(replica) has executed \(shownSequence.label) and discarded its messages, because its low "
             + "watermark is \(low.number) (section 4.3)"
-          : "\(replica) has no messages for \(shownNumber.label) yet"
-        return context.refuse(why)
+          : "\(replica) has no messages for \(shownSequence.label) yet"
+        return context.refuse(reason)
       }
-      context.request(.open(WhyWindow(cell: WhyCell(shownNumber, at: replica, in: world))))
+      context.request(.open(WhyWindow(cell: WhyCell(shownSequence, at: replica, in: world))))
     }
   }
 
-  private mutating func moveNumber(by distance: Int, _ context: inout ActionContext) {
-    let numbers = QuorumTable.numbers(in: context.world)
-    let here = drawing(context.scene).shownNumber
-    let next = distance < 0 ? numbers.last { $0 < here } : numbers.first { $0 > here }
+  private mutating func moveSequence(by distance: Int, _ context: inout ActionContext) {
+    let sequences = QuorumTable.sequenceNumbers(in: context.world)
+    let current = drawing(context.scene).shownSequence
+    let next = distance < 0 ? sequences.last { $0 < current } : sequences.first { $0 > current }
     if let next {
       context.cursor.sequence = next
-      voteStatus = nil
+      selectedVoteRow = nil
     } else if distance > 0, context.cursor.sequence != nil {
       context.cursor.sequence = nil
-      voteStatus = nil
+      selectedVoteRow = nil
       context.notice = Notice(
-        "following the sequence number in progress, now \(QuorumTable.mostInteresting(in: context.world).label)"
+        "following the sequence number in progress, now \(QuorumTable.defaultSequence(in: context.world).label)"
       )
     } else {
       context.refuse(
         distance < 0
-          ? "\(here.label) is the lowest sequence number in any log"
-          : "\(here.label) is the highest sequence number in any log; \(context.scene.hint(.request))"
+          ? "\(current.label) is the lowest sequence number in any log"
+          : "\(current.label) is the highest sequence number in any log; \(context.scene.hint(.request))"
       )
     }
   }
@@ -81,13 +83,14 @@ extension QuorumsTab {
   /// Cycles through the rows of votes from the top, then clears the selection.
   private mutating func selectNextVote(_ context: inout ActionContext) {
     let rows = drawing(context.scene).selectableVoteRows
-    let next = voteStatus.flatMap { rows.firstIndex(of: $0) }.map { $0 + 1 } ?? 0
-    voteStatus = rows.indices.contains(next) ? rows[next] : nil
+    let next = selectedVoteRow.flatMap { rows.firstIndex(of: $0) }.map { $0 + 1 } ?? 0
+    selectedVoteRow = rows.indices.contains(next) ? rows[next] : nil
   }
 
   /// Changes the displayed sequence number in VR and Multi-Paxos; moving past the last one follows
   /// the sequence number in progress.
-  private mutating func moveTallies(by distance: Int, _ context: inout ActionContext) {
+  private mutating func moveCrashTolerantSequence(by distance: Int, _ context: inout ActionContext)
+  {
     let n = (context.cursor.sequence ?? context.world.sequenceInProgress).number + distance
     context.cursor.sequence =
       n > context.world.lastSequence.number ? nil : SequenceNumber(max(n, 1))

@@ -15,18 +15,18 @@ extension QuorumsDrawing {
 
   /// The title in plain mode.
   func plainTitle(_ content: QuorumsContent) -> [String] {
-    guard !content.proposals.isEmpty else { return [shownNumber.label, discardedText] }
+    guard !content.proposals.isEmpty else { return [shownSequence.label, discardedText] }
     let table: QuorumTable = content.table
     let meanings: [String] = table.digests.map { legend($0, table, isLong: true).text }
-    return [shownNumber.label, ([viewWords(table)] + meanings).joined(separator: " ")]
+    return [shownSequence.label, ([viewDescription(table)] + meanings).joined(separator: " ")]
       + (meanings.isEmpty ? ["no messages yet"] : [])
   }
 
   /// Returns the title lines: the sequence number, the view, and the requests behind each digest.
   func titleLines(_ content: QuorumsContent, width: Int, atMost rows: Int) -> [[Span]] {
-    let n = shownNumber
+    let n = shownSequence
     let table = content.table
-    let view = viewWords(table)
+    let view = viewDescription(table)
     var spans = [
       Span(" \(n.label) ", Style(.focus, .reverse)), Span("  \(view)", .label),
     ]
@@ -51,25 +51,25 @@ extension QuorumsDrawing {
   private func legend(_ digest: Digest, _ table: QuorumTable, isLong: Bool) -> [Span] {
     let style = Style(scene.role(of: digest, among: table.digests), .bold)
     var spans = [
-      Span(scene.letter(digest), style),
-      Span(" = \(meaning(digest, table, isLong: isLong))"),
+      Span(scene.requestLabel(digest), style),
+      Span(" = \(requestDescription(digest, table, isLong: isLong))"),
     ]
-    let proved = table.columns.filter { column in
+    let preparedEarlier = table.columns.filter { column in
       column.certificate.map { $0.digest == digest && (!column.isActive || $0.view != column.view) }
         ?? false
     }
-    if let view = proved.first?.certificate?.view {
+    if let view = preparedEarlier.first?.certificate?.view {
       let names =
-        proved.count == table.columns.count
-        ? "all" : proved.map(\.name).joined(separator: " ")
+        preparedEarlier.count == table.columns.count
+        ? "all" : preparedEarlier.map(\.name).joined(separator: " ")
       spans.append(Span(", prepared in \(view) at \(names)", Style(.viewChange)))
     }
     return spans
   }
 
   /// Describes the view that the table's votes belong to.
-  private func viewWords(_ table: QuorumTable) -> String {
-    guard table.isOfOneView else { return "views differ" }
+  private func viewDescription(_ table: QuorumTable) -> String {
+    guard table.hasSingleView else { return "views differ" }
     let leaving = table.columns.filter { !$0.isActive }.map(\.name)
     let view = "view \(table.view.name)"
     guard !leaving.isEmpty else {
@@ -80,7 +80,7 @@ extension QuorumsDrawing {
   }
 
   /// Describes the requests that have the given digest.
-  private func meaning(_ digest: Digest, _ table: QuorumTable, isLong: Bool) -> String {
+  private func requestDescription(_ digest: Digest, _ table: QuorumTable, isLong: Bool) -> String {
     if digest == Batch.null.digest { return isLong ? "the null request" : "null" }
     if formatter.isMadeUp(digest) { return "no request" }
     guard let batch = table.batches.first(where: { $0.digest == digest }) else {
@@ -99,7 +99,7 @@ extension QuorumsDrawing {
 
   /// Describes the status of the selected vote; nil if none is selected.
   func voteStatusText(_ content: QuorumsContent) -> [Span]? {
-    guard let row = tab.voteStatus,
+    guard let row = tab.selectedVoteRow,
       let voteStatus = content.table.voteStatus(row, at: scene.replica)
     else { return nil }
     let formatter = quorumFormatter(content)
@@ -112,14 +112,16 @@ extension QuorumsDrawing {
 
   /// Describes which votes the selected replica is missing for the displayed sequence number, and
   /// why.
-  func lacks(_ content: QuorumsContent) -> [Span] {
+  func missingVotesText(_ content: QuorumsContent) -> [Span] {
     let formatter: QuorumFormatter = quorumFormatter(content)
     let rows: [ReplyRow] = content.table.replies
     let row: ReplyRow? = rows.last { !$0.isAccepted } ?? rows.last
     // Until the first reply arrives, the missing votes need the space.
     let replies: String? = row.flatMap { $0.tally.have > 0 ? formatter.summary(of: $0) : nil }
     return [
-      Span(formatter.lacks(scene.replica, of: shownNumber) + (replies.map { ". " + $0 } ?? ""))
+      Span(
+        formatter.missingRequirements(at: scene.replica, for: shownSequence)
+          + (replies.map { ". " + $0 } ?? ""))
     ]
   }
 }
@@ -128,38 +130,40 @@ extension QuorumsDrawing {
 extension QuorumsDrawing {
   /// Returns wordings, longest first, of how many messages each request at this sequence number has
   /// used.
-  func spent(_ content: QuorumsContent) -> [String] {
+  func costTexts(_ content: QuorumsContent) -> [String] {
     let table = content.table
     let requests = table.digests.flatMap { digest in
       table.batches.first { $0.digest == digest }?.requests ?? []
     }
     let names = requests.map { RequestName($0) }.uniqued()
-    let ideal = Cost(ofOneRequestIn: world.settings(at: table.sequence).members.cluster)
+    let normalCaseCost = Cost(ofOneRequestIn: world.settings(at: table.sequence).members.cluster)
     guard !names.isEmpty else {
       return [
-        "in the normal case, a request costs \(ideal.total) messages: \(ideal.breakdown)",
-        "in the normal case, a request costs \(ideal.total) messages",
+        "in the normal case, a request costs \(normalCaseCost.total) messages: \(normalCaseCost.breakdown)",
+        "in the normal case, a request costs \(normalCaseCost.total) messages",
       ]
     }
     let costs = names.map { ($0, scene.lookups.costs.cost(of: $0, upTo: world.step)) }
-    if let batch: Cost = costs.first?.1, batch.sharers > 1, batch.sharers == costs.count {
+    if let batch: Cost = costs.first?.1, batch.batchSize > 1, batch.batchSize == costs.count {
       let shared: Int = batch.prePrepares + batch.prepares + batch.commits
-      let votes: String = "\(batch.sharers) requests shared \(shared) messages"
+      let votes: String = "\(batch.batchSize) requests shared \(shared) messages"
       return ["\(votes) (PRE-PREPARE, PREPARE and COMMIT)", votes]
     }
-    let whole: String = costs.map { "\($0.0) used \($0.1.label)" }.joined(separator: ", ")
-    let summed: String = costs.map { "\($0.0) used \($0.1.total) messages (\(sum($0.1)))" }
-      .joined(separator: ", ")
+    let detailed: String = costs.map { "\($0.0) used \($0.1.label)" }.joined(separator: ", ")
+    let summed: String = costs.map {
+      "\($0.0) used \($0.1.total) messages (\(phaseBreakdown($0.1)))"
+    }
+    .joined(separator: ", ")
     let short: String = costs.map { "\($0.0) used \($0.1.total)" }.joined(separator: ", ")
-    let normal: String = "normal case: \(ideal.total)"
+    let normal: String = "normal case: \(normalCaseCost.total)"
     return [
-      "\(whole); normal case: \(ideal.label)", "\(whole); \(normal)",
+      "\(detailed); normal case: \(normalCaseCost.label)", "\(detailed); \(normal)",
       "\(summed); \(normal)", "\(short) messages; \(normal)", "\(short) messages",
     ]
   }
 
   /// Returns the message count of each phase, such as `1+3+9+12+4 by phase`.
-  private func sum(_ cost: Cost) -> String {
+  private func phaseBreakdown(_ cost: Cost) -> String {
     (cost.reads > 0 ? "\(cost.reads)+" : "")
       + "\(cost.requests)+\(cost.prePrepares)+\(cost.prepares)+\(cost.commits)+\(cost.replies) by phase"
   }

@@ -9,9 +9,9 @@ extension QuorumsDrawing {
   /// The symbol for a vote status.
   func glyph(_ voteStatus: VoteStatus) -> Unicode.Scalar {
     switch voteStatus.state {
-    case .counts: scene.glyph(of: voteStatus.isSpare ? .late : .counts)
+    case .counts: scene.glyph(of: voteStatus.isSurplus ? .late : .counted)
     case .otherDigest, .early, .later, .withoutRequests: scene.glyph(of: .kept)
-    case .copy(let fate): scene.glyph(of: fate.mark)
+    case .copy(let status): scene.glyph(of: status.category)
     case .absent: glyphs.empty
     case .discarded, .unexpected: " "
     }
@@ -26,62 +26,65 @@ extension QuorumsDrawing {
     case .absent: return Span(mark, .quiet)
     default: break
     }
-    let letter = voteStatus.digest.map(scene.letter) ?? ""
-    let plain = letter.isEmpty ? mark : "\(mark) \(letter)"
+    let requestLabel = voteStatus.digest.map(scene.requestLabel) ?? ""
+    let markAndLabel = requestLabel.isEmpty ? mark : "\(mark) \(requestLabel)"
     let reasons: [String] = reasons(voteStatus)
     // When space is short, keep the rejection reason and drop the request label.
     let texts: [String] =
-      reasons.map { "\(plain) \($0)" } + reasons.flatMap { ["\(mark) \($0)", mark + $0] }
-      + words(voteStatus).map { "\(plain) \($0)" }
-    return Span(fitting(width, texts + [plain, mark + letter, mark]), style(voteStatus, digests))
+      reasons.map { "\(markAndLabel) \($0)" } + reasons.flatMap { ["\(mark) \($0)", mark + $0] }
+      + remarks(voteStatus).map { "\(markAndLabel) \($0)" }
+    return Span(
+      fitting(width, texts + [markAndLabel, mark + requestLabel, mark]), style(voteStatus, digests))
   }
 
   /// Returns wordings of the reason why a vote was rejected, longest first; empty for any other
   /// vote.
   private func reasons(_ voteStatus: VoteStatus) -> [String] {
-    voteStatus.state.fate?.refusal.map { formatter.briefReasons(rejectedBy: $0.rule) } ?? []
+    voteStatus.state.deliveryStatus?.rejection.map { formatter.briefReasons(rejectedBy: $0.rule) }
+      ?? []
   }
 
   private func style(_ voteStatus: VoteStatus, _ digests: [Digest]) -> Style {
     let role = scene.role(of: voteStatus.digest, among: digests)
-    switch voteStatus.state.fate?.mark {
+    switch voteStatus.state.deliveryStatus?.category {
     case .late: return .quiet
-    case .refused, .lost, .withheld: return .fault
+    case .rejected, .lost, .withheld: return .fault
     default:
-      return voteStatus.state.isCounted && !voteStatus.isSpare ? Style(role, .bold) : Style(role)
+      return voteStatus.state.isCounted && !voteStatus.isSurplus ? Style(role, .bold) : Style(role)
     }
   }
 
   /// Returns alternative remarks to show after a vote's request label, longest first.
-  private func words(_ voteStatus: VoteStatus) -> [String] {
-    if let second = voteStatus.second, second.digest != voteStatus.digest {
-      let also = "\(text(scene.glyph(of: second.finding.mark)))\(scene.letter(second.digest))"
-      return voteStatus.isOwn ? ["own \(also)", also] : [also]
+  private func remarks(_ voteStatus: VoteStatus) -> [String] {
+    if let second = voteStatus.conflictingVote, second.digest != voteStatus.digest {
+      let secondVoteText =
+        "\(text(scene.glyph(of: second.result.deliveryCategory)))\(scene.requestLabel(second.digest))"
+      return voteStatus.isOwn ? ["own \(secondVoteText)", secondVoteText] : [secondVoteText]
     }
     switch voteStatus.state {
     case .counts(let count) where count > 1: return ["x\(count)"]
     case .counts where voteStatus.isOwn && voteStatus.kind != .prePrepare: return ["own"]
-    case .counts: return voteStatus.isSpare ? ["not needed", "extra"] : []
+    case .counts: return voteStatus.isSurplus ? ["not needed", "extra"] : []
     case .otherDigest: return voteStatus.isOwn ? ["own"] : []
     case .early where voteStatus.kind == .prePrepare: return ["unverified"]
     case .early: return voteStatus.isOwn ? ["own"] : ["early"]
     case .later: return voteStatus.view.map { ["for \($0)", "\($0)"] } ?? []
     case .withoutRequests: return ["digest only", "digest"]
-    case .copy(let fate): return words(fate, voteStatus.copy)
+    case .copy(let status): return remarks(status, voteStatus.messageID)
     case .absent, .discarded, .unexpected: return []
     }
   }
 
-  private func words(_ fate: DeliveryStatus, _ id: Int?) -> [String] {
+  private func remarks(_ status: DeliveryStatus, _ id: Int?) -> [String] {
     let name = id.map { "#\($0)" } ?? ""
-    switch fate.mark {
-    case .onItsWay: return ["\(name) \(fate.arrives.map(\.rounded) ?? "")", name]
+    switch status.category {
+    case .inFlight: return ["\(name) \(status.arrivalTime.map(\.rounded) ?? "")", name]
     case .held: return ["\(name) held", name]
-    case .refused: return ["rejected"]
+    case .rejected: return ["rejected"]
     case .late: return ["too late", "late"]
     case .withheld: return ["withheld", "lost"]
     case .lost: return ["lost"]
-    case .counts, .kept, .absent, .unknown: return []
+    case .counted, .kept, .absent, .unknown: return []
     }
   }
 
@@ -115,7 +118,7 @@ extension QuorumsDrawing {
     from kind: VoteKind, _ n: SequenceNumber, _ column: QuorumColumn
   ) -> (word: String, isReached: Bool) {
     func reached(_ phase: Phase) -> (String, Bool) {
-      (phase.word, world.holder(of: column)?.phase(of: n) ?? .empty >= phase)
+      (phase.word, world.replicaState(of: column)?.phase(of: n) ?? .empty >= phase)
     }
     switch kind {
     case .prePrepare: return reached(.prePrepared)
@@ -152,12 +155,12 @@ extension QuorumsDrawing {
       // A late reply arrived after the client had enough; a forged reply is rejected whenever it
       // arrives.
       let style: Style =
-        switch voteStatus.state.fate?.mark {
-        case .refused: .fault
+        switch voteStatus.state.deliveryStatus?.category {
+        case .rejected: .fault
         case .late: .quiet
         default: .plain
         }
-      let texts: [String] = (reasons(voteStatus) + words(voteStatus)).map { "\(mark) \($0)" }
+      let texts: [String] = (reasons(voteStatus) + remarks(voteStatus)).map { "\(mark) \($0)" }
       return Span(fitting(width, texts + [mark]), style)
     }
   }

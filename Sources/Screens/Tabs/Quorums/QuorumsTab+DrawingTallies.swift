@@ -6,32 +6,32 @@ internal import PBFT
 /// Draws the vote tallies of VR and Multi-Paxos as text tables with remarks.
 extension QuorumsDrawing {
   /// Draws the tables one below the other, as far as they fit.
-  func drawTabulations(_ buffer: inout CellBuffer, _ region: Region, _ all: [TextTable]) {
-    let place = region.inset(horizontally: 2)
-    let lines = all.flatMap { tabulationLines($0, width: place.columns) + [[]] }.dropLast()
-    for (row, line) in lines.prefix(place.rows).enumerated() {
+  func drawTextTables(_ buffer: inout CellBuffer, _ region: Region, _ tables: [TextTable]) {
+    let area = region.inset(horizontally: 2)
+    let lines = tables.flatMap { titledTableLines($0, width: area.columns) + [[]] }.dropLast()
+    for (row, line) in lines.prefix(area.rows).enumerated() {
       buffer.put(
-        line, at: place.row(row).origin, maxWidth: place.columns, ellipsis: glyphs.ellipsis)
+        line, at: area.row(row).origin, maxWidth: area.columns, ellipsis: glyphs.ellipsis)
     }
-    scene.drawMore(&buffer, place, from: 0, of: lines.count)
+    scene.drawScrollArrows(&buffer, area, from: 0, of: lines.count)
   }
 
-  private func tabulationLines(_ told: TextTable, width: Int) -> [[Span]] {
-    [[Span(told.title, Style(.plain, .bold))]] + tableLines(told, width: width)
-      + told.remarks.flatMap { [Span($0, .label)].wrapped(width: width) }
+  private func titledTableLines(_ textTable: TextTable, width: Int) -> [[Span]] {
+    [[Span(textTable.title, Style(.plain, .bold))]] + tableLines(textTable, width: width)
+      + textTable.remarks.flatMap { [Span($0, .label)].wrapped(width: width) }
   }
 
-  private func tableLines(_ told: TextTable, width: Int) -> [[Span]] {
-    guard !told.rows.isEmpty else { return [] }
-    let columns = told.headings.indices.map { index in
+  private func tableLines(_ textTable: TextTable, width: Int) -> [[Span]] {
+    guard !textTable.rows.isEmpty else { return [] }
+    let columns = textTable.headings.indices.map { index in
       Table.Column(
-        heading: told.headings[index], cells: told.rows.map { Span($0[index]) },
-        spare: index == 0 ? 0 : index)
+        heading: textTable.headings[index], cells: textTable.rows.map { Span($0[index]) },
+        dropPriority: index == 0 ? 0 : index)
     }
     let table = Table(columns, width: width)
     let recent: [Digest] = formatter.digests.suffix(32)
     return [table.heading]
-      + told.rows.indices.map { table.row($0).flatMap { scene.colouring(recent, in: $0) } }
+      + textTable.rows.indices.map { table.row($0).flatMap { scene.colouring(recent, in: $0) } }
   }
 
   var tallies: [TextTable] {

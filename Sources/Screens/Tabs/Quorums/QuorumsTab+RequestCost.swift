@@ -13,13 +13,13 @@ extension QuorumsDrawing {
     var requests: [RequestName] = world.latestRequests
     if let word = words.first {
       let parts: [Substring] = word.lowercased().split(separator: "/")
-      guard words.count == 1, parts.count == 2, let number = Int(parts[1]), number > 0,
+      guard words.count == 1, parts.count == 2, let timestamp = Int(parts[1]), timestamp > 0,
         let client = world.clients.first(where: { $0.id.description == parts[0] })
       else { return nil }
-      guard number <= client.lastTimestamp.number else {
-        return ["\(client.id)/\(number) has not been sent yet"]
+      guard timestamp <= client.lastTimestamp.number else {
+        return ["\(client.id)/\(timestamp) has not been sent yet"]
       }
-      requests = [RequestName(client.id, Timestamp(number))]
+      requests = [RequestName(client.id, Timestamp(timestamp))]
     }
     guard !requests.isEmpty else { return ["no request has been sent yet"] }
     return requests.flatMap { request -> [String] in

@@ -7,9 +7,9 @@ internal import Simulation
 /// The Quorums tab: the votes for one sequence number at each replica.
 struct QuorumsTab: TabDefinition {
   /// The row of the selected vote; its column is that of the selected replica.
-  var voteStatus: VoteRow?
+  var selectedVoteRow: VoteRow?
   /// The recorded events for votes that were never counted towards a quorum.
-  private(set) var strays: EventArchive = EventArchive(of: .strayVotes)
+  private(set) var uncountedVotes: EventArchive = EventArchive(of: .strayVotes)
 
   static let title = "Quorums"
   static let purpose =
@@ -33,53 +33,55 @@ struct QuorumsTab: TabDefinition {
 
   func selection(in scene: Scene) -> SelectedItem {
     guard scene.world.supports(.certificates) else { return .other(name: "a sequence number") }
-    guard let row = voteStatus,
+    guard let row = selectedVoteRow,
       let vote = drawing(scene).quorumsContent.table.voteStatus(row, at: scene.replica)
     else { return .replica(scene.replica) }
     let recipient: Principal =
       if case .reply(let request) = row { .client(request.client) } else { .replica(scene.replica) }
     return .copy(
-      MessageCopy(id: vote.copy, kind: vote.kind, from: .replica(vote.sender), to: recipient))
+      MessageCopy(id: vote.messageID, kind: vote.kind, from: .replica(vote.sender), to: recipient))
   }
 
-  mutating func clearSelection() { voteStatus = nil }
+  mutating func clearSelection() { selectedVoteRow = nil }
 
   func actions(in scene: Scene) -> [OfferedAction] {
     guard scene.world.supports(.certificates) else { return [] }
     return [
       OfferedAction(
         action: .onTab(QuorumsAction.why),
-        title: "Explain \(drawing(scene).shownNumber.label) at \(scene.replica)")
+        title: "Explain \(drawing(scene).shownSequence.label) at \(scene.replica)")
     ]
   }
 
   func parts(_ scene: Scene, _ bodyLayout: BodyLayout) -> [ScreenPart] {
-    let (drawing, page): (QuorumsDrawing, Region) = (drawing(scene), bodyLayout.above)
+    let (drawing, tabRegion): (QuorumsDrawing, Region) = (drawing(scene), bodyLayout.tabArea)
     // In PBFT, every replica collects votes. In VR and Multi-Paxos, only the leader counts them.
     return scene.world.supports(.certificates)
-      ? [drawing.part(page)]
-      : [ScreenPart("page", page) { drawing.drawTabulations(&$0, page, drawing.tallies) }]
+      ? [drawing.part(tabRegion)]
+      : [ScreenPart("page", tabRegion) { drawing.drawTextTables(&$0, tabRegion, drawing.tallies) }]
   }
 
   func drawing(_ scene: Scene) -> QuorumsDrawing {
     QuorumsDrawing(scene: scene, tab: self, sequence: scene.cursor.sequence)
   }
 
-  func region(of cell: WhyCell, at replica: ReplicaID, in page: Region, _ scene: Scene) -> Region? {
-    drawing(scene).tallyRegion(of: cell, at: replica, in: page)
+  func region(of cell: WhyCell, at replica: ReplicaID, in tabRegion: Region, _ scene: Scene)
+    -> Region?
+  {
+    drawing(scene).tallyRegion(of: cell, at: replica, in: tabRegion)
   }
 
   func lookups(on display: Display) -> [Lookup] { [.costs] }
 
   mutating func refresh(_ context: inout ActionContext) {
     guard context.cursor.tab == .quorums, context.world.supports(.certificates) else { return }
-    strays.follow(context.history, atMost: Lookups.partsAtOnce)
-    context.scanned = strays.known(of: context.history)
+    uncountedVotes.follow(context.history, atMost: Lookups.chunksPerInput)
+    context.scannedStep = uncountedVotes.lastVisitedStep(of: context.history)
   }
 
   static let queries: [TabQuery] = [
     query(
-      "quorums", as: "quorums 2", ofPBFT: true, needs: [.costs],
+      "quorums", as: "quorums 2", requiresPBFT: true, needs: [.costs],
       "show each replica's votes for one sequence number"
     ) { tab, context, words in words.firstSequence.map { tab.lines(for: $0, in: context.scene) } },
     query(
@@ -92,12 +94,14 @@ struct QuorumsTab: TabDefinition {
     guard scene.world.supports(.certificates) else {
       return scene.formatter.tallies(of: n, in: scene.world).flatMap(\.plainLines)
     }
-    let known: [SequenceNumber] = QuorumTable.numbers(in: scene.world)
-    let (first, last): (Int, Int) = (known[0].number, known[known.count - 1].number)
+    let loggedSequences: [SequenceNumber] = QuorumTable.sequenceNumbers(in: scene.world)
+    let (first, last): (Int, Int) = (
+      loggedSequences[0].number, loggedSequences[loggedSequences.count - 1].number
+    )
     guard (first...last).contains(n.number) else {
       return ["\(n.label) is not in any log; choose a sequence number from \(first) to \(last)"]
     }
-    strays.follow(scene.history)
+    uncountedVotes.follow(scene.history)
     return QuorumsDrawing(scene: scene, tab: self, sequence: n).plainQuorumLines
   }
 }
@@ -105,7 +109,9 @@ struct QuorumsTab: TabDefinition {
 extension [String] {
   /// The first word as a sequence number.
   var firstSequence: SequenceNumber? {
-    firstNumber.flatMap { (1...TabQuery.most).contains($0) ? SequenceNumber($0) : nil }
+    firstNumber.flatMap {
+      (1...TabQuery.maxNumericArgument).contains($0) ? SequenceNumber($0) : nil
+    }
   }
 }
 
@@ -115,31 +121,31 @@ extension QuorumsDrawing {
   var plainQuorumLines: [String] {
     let content = quorumsContent
     return plainTitle(content)
-      + world.pbftReplicas.flatMap { spoken($0, content) }
+      + world.pbftReplicas.flatMap { plainLines($0, content) }
       + content.table.replies.compactMap(quorumFormatter(content).summary)
-      + ["message cost: \(spent(content)[0])"]
+      + ["message cost: \(costTexts(content)[0])"]
   }
 
-  private func spoken(_ replica: Replica, _ content: QuorumsContent) -> [String] {
+  private func plainLines(_ replica: Replica, _ content: QuorumsContent) -> [String] {
     let id: ReplicaID = replica.id
     let table = content.table
     let formatter = quorumFormatter(content)
-    let lacks: String = formatter.lacks(id, of: shownNumber)
-    guard !table.isDiscarded, table.sequence == shownNumber else { return [lacks] }
+    let missingVotes: String = formatter.missingRequirements(at: id, for: shownSequence)
+    guard !table.isDiscarded, table.sequence == shownSequence else { return [missingVotes] }
     let column = table.columns[id.index]
     let phase = replica.phase(of: table.sequence)
-    let accepted = column.accepted.map { ", accepted \(scene.letter($0))" } ?? ""
-    let lamps = [table.proposals, table.prepares, table.commits].flatMap { block in
+    let accepted = column.acceptedDigest.map { ", accepted \(scene.requestLabel($0))" } ?? ""
+    let voteStatuses = [table.proposals, table.prepares, table.commits].flatMap { block in
       block.rows.map { $0.statuses[id.index] }
     }
     if column.isDiscarded {
       return [
         "\(id) in view \(column.view.name) has discarded its messages for \(table.sequence.label)",
-        lacks,
+        missingVotes,
       ]
     }
-    let reached = phase == .empty ? "not pre-prepared" : phase.word
-    return ["\(id) in view \(column.view.name): \(reached)\(accepted)"]
+    let phaseText = phase == .empty ? "not pre-prepared" : phase.word
+    return ["\(id) in view \(column.view.name): \(phaseText)\(accepted)"]
       + [(table.prepares, column.prepares), (table.commits, column.commits)].map { block, tally in
         let voters = block.rows.filter { $0.statuses[id.index].state.isCounted }.map {
           "\($0.sender)"
@@ -147,18 +153,20 @@ extension QuorumsDrawing {
         return "\(id) has \(tally.have) of \(tally.need) \(block.voteKind.message.rawValue)s"
           + (voters.isEmpty ? "" : ", from \(voters.joined(separator: ", "))")
       }
-      + lamps.filter(\.isRemarkable).map { formatter.sentence($0, at: column) } + [lacks]
+      + voteStatuses.filter(\.needsExplanation).map { formatter.sentence($0, at: column) } + [
+        missingVotes
+      ]
   }
 }
 
 extension VoteStatus {
   /// Whether the vote is unusual enough for its own sentence, rather than simply counted, late or
   /// still awaited.
-  fileprivate var isRemarkable: Bool {
+  fileprivate var needsExplanation: Bool {
     switch state {
-    case .counts: second != nil
+    case .counts: conflictingVote != nil
     case .otherDigest, .early, .later, .withoutRequests: true
-    case .copy(let fate): ![.onItsWay, .late].contains(fate.mark)
+    case .copy(let status): ![.inFlight, .late].contains(status.category)
     case .absent, .discarded, .unexpected: false
     }
   }

@@ -8,15 +8,15 @@ enum RulesAction: TabAction {
   /// Selects the rule at this index in the list.
   case choose(Int)
   /// Switches the selected rule off or on.
-  case switchOver
+  case toggle
 
   func perform(on tab: inout RulesTab, _ context: inout ActionContext) {
     switch self {
     case .move(let distance):
       let count: Int = max(tab.rules(in: context.scene).count, 1)
-      tab.choice = context.moved(tab.choice, by: distance, of: count, "rule")
-    case .choose(let place): tab.choice = place
-    case .switchOver:
+      tab.selectedIndex = context.movedIndex(tab.selectedIndex, by: distance, of: count, "rule")
+    case .choose(let index): tab.selectedIndex = index
+    case .toggle:
       if let command = tab.switchCommand(in: context.scene) {
         context.request(.command(command))
       } else {
@@ -29,12 +29,14 @@ enum RulesAction: TabAction {
 extension RulesTab {
   /// Returns the current protocol's rules that match the search text.
   func rules(in scene: Scene) -> [Rule] {
-    let shown: ReplicationProtocol = scene.settings.protocol
-    return matches.filter { $0.isOf(shown) }
+    let currentProtocol: ReplicationProtocol = scene.settings.protocol
+    return matches.filter { $0.applies(to: currentProtocol) }
   }
 
   /// Returns the selected rule; nil if no rule matches the search.
-  func selectedRule(in scene: Scene) -> Rule? { rules(in: scene).prefix(max(choice, 0) + 1).last }
+  func selectedRule(in scene: Scene) -> Rule? {
+    rules(in: scene).prefix(max(selectedIndex, 0) + 1).last
+  }
 
   /// The command that disables or enables the selected rule.
   func switchCommand(in scene: Scene) -> Command? {

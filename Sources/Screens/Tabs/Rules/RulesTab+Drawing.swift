@@ -10,59 +10,61 @@ struct RulesDrawing: ClickableDrawing {
   let tab: RulesTab
 
   func draw(_ buffer: inout CellBuffer, _ region: Region) {
-    let places = rulesPlaces(region)
-    let columns = RuleColumns(width: places.list.region.columns)
+    let layout = rulesLayout(region)
+    let columns = RuleColumns(width: layout.list.region.columns)
     buffer.put(
-      columns.heading, at: places.heading.origin, style: Style(.label, .bold),
-      maxWidth: places.heading.columns)
+      columns.heading, at: layout.heading.origin, style: Style(.label, .bold),
+      maxWidth: layout.heading.columns)
     let rules: [Rule] = tab.rules(in: scene)
-    scene.drawList(&buffer, places.list, selected: tab.choice) { ruleSpans(rules[$0], columns) }
+    scene.drawList(&buffer, layout.list, selected: tab.selectedIndex) {
+      ruleSpans(rules[$0], columns)
+    }
     scene.drawDetails(
-      &buffer, tab.selectedRule(in: scene).map(ruleDetail) ?? [[Span(tab.filter.noMatch)]],
-      in: places.detail, of: region)
-    if tab.isSearchable { scene.drawSearch(&buffer, tab.filter, above: places.detail) }
+      &buffer, tab.selectedRule(in: scene).map(ruleDetail) ?? [[Span(tab.filter.noMatchMessage)]],
+      in: layout.detail, of: region)
+    if tab.isSearchable { scene.drawSearch(&buffer, tab.filter, above: layout.detail) }
   }
 
   /// Returns the action that selects the rule at a screen position.
   func target(at position: Position, _ region: Region) -> ClickTarget? {
-    rulesPlaces(region).list.index(at: position).map { .action(.onTab(RulesAction.choose($0))) }
+    rulesLayout(region).list.index(at: position).map { .action(.onTab(RulesAction.choose($0))) }
   }
 
   /// Splits the tab into its heading, its list of rules and its detail area.
-  private func rulesPlaces(
+  private func rulesLayout(
     _ region: Region
   ) -> (heading: Region, list: ListViewport, detail: Region) {
-    let said = min(6, max(region.rows * 2 / 5, 0))
-    let (below, above) = region.split(bottom: said)
+    let detailRows = min(6, max(region.rows * 2 / 5, 0))
+    let (below, above) = region.split(bottom: detailRows)
     let (heading, list) = above.split(bottom: 1).rest.split(top: 1)
     return (
       heading.inset(horizontally: 2),
       ListViewport(
-        list.inset(horizontally: 2), count: tab.rules(in: scene).count, centring: tab.choice),
+        list.inset(horizontally: 2), count: tab.rules(in: scene).count, centring: tab.selectedIndex),
       below.inset(horizontally: 2)
     )
   }
 
   private func ruleSpans(_ rule: Rule, _ columns: RuleColumns) -> [Span] {
     let isOff = settings.rulesOff.contains(rule)
-    let isOptional: Bool = rule.cannotBeOff(in: settings.protocol) == nil
+    let isOptional: Bool = rule.reasonCannotBeDisabled(in: settings.protocol) == nil
     let mark = isOff ? "OFF" : isOptional ? "on" : "always"
     let style: Style = isOff ? .fault : .plain
-    let isSwitched = scene.hasChanged { $0.rulesOff.contains(rule) }
+    let wasJustToggled = scene.hasChanged { $0.rulesOff.contains(rule) }
     let markStyle: Style = isOff ? .fault : isOptional ? .done : .quiet
     return [
-      Span(mark, markStyle.changed(if: isSwitched)), Span("".left(7 - mark.columns)),
-      Span(rule.name.left(columns.name), isOff ? .fault : Style(.plain, .bold)),
-      Span(cut(rule.section(in: settings.protocol), columns.section), .quiet),
-      Span(columns.word(rule.protects), style),
+      Span(mark, markStyle.changed(if: wasJustToggled)), Span("".leftAligned(7 - mark.columns)),
+      Span(rule.name.leftAligned(columns.nameWidth), isOff ? .fault : Style(.plain, .bold)),
+      Span(fitToColumn(rule.section(in: settings.protocol), columns.sectionWidth), .quiet),
+      Span(columns.label(rule.protects), style),
     ]
       + zip(counts(of: rule), changedCounts(rule)).flatMap { count, isNew in
-        let told = count > 99_999 ? ">99999" : count > 0 ? String(count) : text(glyphs.empty)
+        let countText = count > 99_999 ? ">99999" : count > 0 ? String(count) : text(glyphs.empty)
         return [
-          Span("".left(columns.count - told.columns)),
-          Span(told, (count > 0 ? style : .quiet).changed(if: isNew)),
+          Span("".leftAligned(columns.countWidth - countText.columns)),
+          Span(countText, (count > 0 ? style : .quiet).changed(if: isNew)),
         ]
-      } + [Span(columns.title > 0 ? "  " + rule.title(under: settings) : "", style)]
+      } + [Span(columns.titleWidth > 0 ? "  " + rule.title(under: settings) : "", style)]
   }
 
   /// Returns whether the last step changed the rule's accepted count and its blocked count.
@@ -74,8 +76,8 @@ struct RulesDrawing: ClickableDrawing {
   }
 
   /// Truncates or pads `text` to `width` columns, including a trailing space.
-  private func cut(_ text: String, _ width: Int) -> String {
-    guard text.columns >= width else { return text.left(width) }
+  private func fitToColumn(_ text: String, _ width: Int) -> String {
+    guard text.columns >= width else { return text.leftAligned(width) }
     return text.prefix(max(width - 2, 0)) + Screens.text(glyphs.ellipsis) + " "
   }
 
@@ -89,17 +91,18 @@ struct RulesDrawing: ClickableDrawing {
   /// none.
   func scenario(for rule: Rule) -> String? {
     guard let ruleScenarios = scene.library.ruleScenarios else {
-      return rule.cannotBeOff == nil && rule.belt == nil ? "demos/rules/\(rule.name).pbft" : nil
+      return rule.reasonCannotBeDisabled == nil && rule.redundancyReason == nil
+        ? "demos/rules/\(rule.name).pbft" : nil
     }
-    let found = ruleScenarios.filter { $0 == rule.name || $0.hasPrefix(rule.name + "-") }
+    let candidates = ruleScenarios.filter { $0 == rule.name || $0.hasPrefix(rule.name + "-") }
     // Exclude the scenarios of other rules whose names start with this rule's name.
-    let own = found.filter { scenario in
+    let matches = candidates.filter { scenario in
       !Rule.allCases.contains {
         $0 != rule && $0.name.count > rule.name.count && scenario.hasPrefix($0.name)
       }
     }
-    return own.isEmpty
-      ? nil : own.map { "demos/rules/\($0).pbft" }.joined(separator: ", ")
+    return matches.isEmpty
+      ? nil : matches.map { "demos/rules/\($0).pbft" }.joined(separator: ", ")
   }
 
   private func ruleDetail(_ rule: Rule) -> [[Span]] {
@@ -109,9 +112,9 @@ struct RulesDrawing: ClickableDrawing {
         Span("  \(rule.section(in: settings.protocol)), \(rule.protects.phrase)", .label),
         Span(rule.enablingSettings.map { "; only with \($0)" } ?? "", .label),
       ],
-      [Span(scene.cluster.counted(rule.sentence(under: settings)))],
+      [Span(scene.cluster.replacingFormulas(in: rule.sentence(under: settings)))],
     ]
-    if let reason = rule.cannotBeOff(in: settings.protocol) {
+    if let reason = rule.reasonCannotBeDisabled(in: settings.protocol) {
       lines.append([Span("This rule cannot be disabled because \(reason)", .quiet)])
     } else {
       let verb: String = settings.rulesOff.contains(rule) ? "enables" : "disables"
@@ -120,8 +123,8 @@ struct RulesDrawing: ClickableDrawing {
         Span("\(verb) this rule (:\(tab.switchCommand(in: scene)?.text ?? ""))", .label),
       ])
     }
-    if let belt = rule.belt {
-      lines.append([Span("No known failure without it, because ", .label), Span(belt)])
+    if let redundancyReason = rule.redundancyReason {
+      lines.append([Span("No known failure without it, because ", .label), Span(redundancyReason)])
     } else if let scenario = scenario(for: rule) {
       lines.append([Span("Demo without this rule: ", .label), Span(scenario)])
     }
@@ -131,31 +134,32 @@ struct RulesDrawing: ClickableDrawing {
 
 /// The column widths of the list of rules.
 struct RuleColumns {
-  let name: Int
-  let section: Int
-  let protects: Int
-  let count: Int
-  let title: Int
+  let nameWidth: Int
+  let sectionWidth: Int
+  let protectsWidth: Int
+  let countWidth: Int
+  let titleWidth: Int
 
   init(width: Int) {
-    name = (Rule.allCases.map { $0.name.columns }.max() ?? 0) + 1
-    count = width < 70 ? 6 : 10
-    protects = width < 60 ? 5 : 10
-    let rest = width - 7 - name - protects - 2 * count
-    section = min(max(rest, 4), 16)
-    title = max(rest - section - 2, 0)
+    nameWidth = (Rule.allCases.map { $0.name.columns }.max() ?? 0) + 1
+    countWidth = width < 70 ? 6 : 10
+    protectsWidth = width < 60 ? 5 : 10
+    let rest = width - 7 - nameWidth - protectsWidth - 2 * countWidth
+    sectionWidth = min(max(rest, 4), 16)
+    titleWidth = max(rest - sectionWidth - 2, 0)
   }
 
   var heading: String {
-    let words = count < 10 ? ["ok", "block"] : ["accepted", "blocked"]
-    return "".left(7) + "rule".left(name) + (section < 8 ? "sec" : "section").left(section)
-      + (protects < 10 ? "for" : "protects").left(protects)
-      + words.map { $0.right(count) }.joined() + (title > 0 ? "  title" : "")
+    let words = countWidth < 10 ? ["ok", "block"] : ["accepted", "blocked"]
+    return "".leftAligned(7) + "rule".leftAligned(nameWidth)
+      + (sectionWidth < 8 ? "sec" : "section").leftAligned(sectionWidth)
+      + (protectsWidth < 10 ? "for" : "protects").leftAligned(protectsWidth)
+      + words.map { $0.rightAligned(countWidth) }.joined() + (titleWidth > 0 ? "  title" : "")
   }
 
   /// Returns the name of the property that a rule protects, abbreviated if the column is narrow.
-  func word(_ protects: Rule.Protects) -> String {
-    guard self.protects < 10 else { return protects.rawValue.left(self.protects) }
+  func label(_ protects: Rule.Protects) -> String {
+    guard self.protectsWidth < 10 else { return protects.rawValue.leftAligned(self.protectsWidth) }
     let short =
       switch protects {
       case .safety: "safe"
@@ -163,6 +167,6 @@ struct RuleColumns {
       case .resources: "res."
       case .nothing: "none"
       }
-    return short.left(self.protects)
+    return short.leftAligned(self.protectsWidth)
   }
 }

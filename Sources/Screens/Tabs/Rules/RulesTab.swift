@@ -9,7 +9,7 @@ internal import Simulation
 /// The Rules tab: the list of protocol rules, with each rule's accepted and blocked counts.
 struct RulesTab: TabDefinition {
   /// The index of the selected rule among those that are listed.
-  var choice: Int = 0
+  var selectedIndex: Int = 0
   private(set) var filter: TypedFilter = TypedFilter()
   /// The result of the filter, kept because a search takes longer than a frame.
   private(set) var matches: [Rule] = Rule.allCases
@@ -27,7 +27,7 @@ struct RulesTab: TabDefinition {
     key([.pageUp], "PgUp", RulesAction.move(-10), "rules", "move up ten rules"),
     key([.pageDown], "PgDn", RulesAction.move(10), "rules", "move down ten rules"),
     key(
-      [.enter], "Enter", RulesAction.switchOver, "off/on",
+      [.enter], "Enter", RulesAction.toggle, "off/on",
       "disable or enable the selected rule from this step on",
       command: "rule NAME off", rank: 0),
   ]
@@ -43,13 +43,13 @@ struct RulesTab: TabDefinition {
     matches = filter.ranked(Rule.allCases, name: \.name) {
       "\($0.title(under: settings)) \($0.section(in: settings.protocol)) \($0.sentence(under: settings))"
     }
-    choice = selected.flatMap(rules(in: scene).firstIndex) ?? 0
+    selectedIndex = selected.flatMap(rules(in: scene).firstIndex) ?? 0
   }
 
   /// Lists all rules, and selects the one that a lesson names.
   mutating func show(_ rule: Rule?, in scene: Scene) {
     (filter, matches) = (TypedFilter(), Rule.allCases)
-    choice = rule.flatMap(rules(in: scene).firstIndex) ?? choice
+    selectedIndex = rule.flatMap(rules(in: scene).firstIndex) ?? selectedIndex
   }
 
   mutating func refresh(_ context: inout ActionContext) {
@@ -57,13 +57,13 @@ struct RulesTab: TabDefinition {
   }
 
   func parts(_ scene: Scene, _ bodyLayout: BodyLayout) -> [ScreenPart] {
-    [RulesDrawing(scene: scene, tab: self).part(bodyLayout.above)]
+    [RulesDrawing(scene: scene, tab: self).part(bodyLayout.tabArea)]
   }
 
   mutating func open(from selection: SelectedItem, _ context: inout ActionContext) {
     isSearchable = true
-    if choice == 0, let off = context.world.settings.takenAway.first {
-      choice = rules(in: context.scene).firstIndex(of: off) ?? 0
+    if selectedIndex == 0, let disabledRule = context.world.settings.rulesDisabledByUser.first {
+      selectedIndex = rules(in: context.scene).firstIndex(of: disabledRule) ?? 0
     }
   }
 
@@ -77,8 +77,8 @@ struct RulesTab: TabDefinition {
     ) { tab, context, words in
       let items: [FaultMenuItem] = FaultWindow(filter: TypedFilter(words.joined(separator: " ")))
         .items(in: context.scene)
-      let lines: [String] = items.filter { $0.obstacle == nil }.map {
-        "\($0.word), \($0.title): " + $0.commands.map(\.text).joined(separator: "; ")
+      let lines: [String] = items.filter { $0.unavailableReason == nil }.map {
+        "\($0.name), \($0.title): " + $0.commands.map(\.text).joined(separator: "; ")
       }
       return lines.isEmpty ? ["no available fault matches"] : lines
     },
@@ -89,7 +89,7 @@ struct RulesTab: TabDefinition {
       InvariantsWindow().invariantLines(in: context.scene)
     },
     query(
-      "rules", as: "rules [quorum]", ofPBFT: true,
+      "rules", as: "rules [quorum]", requiresPBFT: true,
       "list the protocol's rules, or those that match, and how often each accepted or blocked something"
     ) { tab, context, words in
       tab.setSearch(TypedFilter(words.joined(separator: " ")), in: context.scene)
@@ -97,7 +97,7 @@ struct RulesTab: TabDefinition {
       return lines.isEmpty ? ["no rule matches"] : lines
     },
     query(
-      "rule", as: "rule join", followedBy: 1, ofPBFT: true,
+      "rule", as: "rule join", argumentCount: 1, requiresPBFT: true,
       "describe one rule; rule join off disables it"
     ) { tab, context, words in
       do throws(LanguageError) {
@@ -105,7 +105,7 @@ struct RulesTab: TabDefinition {
         return RuleCatalogue.entry(of: rule, in: context.world.settings.protocol).filter {
           !$0.isEmpty
         }
-          + [RulesDrawing(scene: context.scene, tab: tab).counted(rule)]
+          + [RulesDrawing(scene: context.scene, tab: tab).countsText(rule)]
       } catch {
         return ["rule \(words[0]): \(error.message)"]
       }
@@ -118,13 +118,13 @@ extension RulesDrawing {
     let width = Rule.allCases.map(\.name.count).max() ?? 0
     let settings = world.settings
     return tab.rules(in: scene).map { rule in
-      let off = world.settings.rulesOff.contains(rule) ? "OFF, " : ""
+      let offPrefix = world.settings.rulesOff.contains(rule) ? "OFF, " : ""
       return
-        "\(rule.name.left(width))  \(off)\(counted(rule)): \(scene.cluster.counted(rule.sentence(under: settings)))"
+        "\(rule.name.leftAligned(width))  \(offPrefix)\(countsText(rule)): \(scene.cluster.replacingFormulas(in: rule.sentence(under: settings)))"
     }
   }
 
-  fileprivate func counted(_ rule: Rule) -> String {
+  fileprivate func countsText(_ rule: Rule) -> String {
     let counts = counts(of: rule)
     return "accepted \(counts[0]), blocked \(counts[1])"
   }
@@ -132,11 +132,11 @@ extension RulesDrawing {
   /// Plain-mode lines on the faults that count against f, the disabled rules and the faulty links.
   fileprivate var faultLines: [String] {
     var lines = [formatter.sentence(world.guarantee)]
-    let off = settings.takenAway
-    if !off.isEmpty {
-      lines.append("disabled rules: \(off.map(\.name).joined(separator: ", "))")
+    let disabledRules = settings.rulesDisabledByUser
+    if !disabledRules.isEmpty {
+      lines.append("disabled rules: \(disabledRules.map(\.name).joined(separator: ", "))")
     }
-    return lines + scene.net.sentences
+    return lines + scene.network.sentences
       + history.faults.map { "`retract \($0.step)` takes back `\($0.commands.summary)`" }
   }
 }

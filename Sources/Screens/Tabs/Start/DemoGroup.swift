@@ -35,10 +35,10 @@ package enum DemoGroup: Hashable, Sendable, CaseIterable {
   }
 
   /// The groups that are not empty, each with the indices of its demos in their original order.
-  package static func sorting(_ demos: [DemoFile]) -> [(group: DemoGroup, places: [Int])] {
+  package static func grouping(_ demos: [DemoFile]) -> [(group: DemoGroup, indices: [Int])] {
     let groups: [DemoGroup] = demos.map(\.group)
     return allCases.map { group in (group, demos.indices.filter { groups[$0] == group }) }
-      .filter { !$0.places.isEmpty }
+      .filter { !$0.indices.isEmpty }
   }
 
   /// A rule demo is listed with its rule, and any other scenario with its first topic.

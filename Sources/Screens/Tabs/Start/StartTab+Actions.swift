@@ -11,7 +11,7 @@ enum StartAction: TabAction {
   /// Opens the selected demo, changes the selected setting, or starts the new cluster.
   case choose
   /// Selects the clicked row, or activates it if it is already selected.
-  case point(Int)
+  case click(Int)
   /// Replaces the settings for the new cluster.
   case configure(Configuration)
   /// Opens the prompt, so that the user can type a demo's name.
@@ -32,7 +32,7 @@ enum StartRow: Hashable {
   case topic(CourseTopic, Int)
   case setting(Setting)
   case pace
-  case begin
+  case startCluster
 }
 
 extension StartTab {
@@ -46,10 +46,10 @@ extension StartTab {
     ] + Setting.optimisations
 
   /// The sections of the tab, each with its rows; during a search, the rows that match.
-  func chapters(in scene: Scene) -> [(title: String, rows: [StartRow])] {
-    guard !filter.isEmpty else { return allChapters(in: scene) }
+  func sections(in scene: Scene) -> [(title: String, rows: [StartRow])] {
+    guard !filter.isEmpty else { return allSections(in: scene) }
     // A lesson's search terms include its course questions, so omit the separate question rows.
-    let rows: [StartRow] = allChapters(in: scene).flatMap(\.rows).uniqued().filter {
+    let rows: [StartRow] = allSections(in: scene).flatMap(\.rows).uniqued().filter {
       if case .topic = $0 { false } else { true }
     }
     let matches: [StartRow] = filter.ranked(rows, name: { searchTerms($0, in: scene).name }) {
@@ -58,35 +58,36 @@ extension StartTab {
     // If a setting matches, also list the row that starts the new cluster, which the user will want
     // next.
     let hasSetting: Bool = matches.contains { if case .setting = $0 { true } else { false } }
-    return [("Matches", (matches + (hasSetting ? [.begin] : [])).uniqued())]
+    return [("Matches", (matches + (hasSetting ? [.startCluster] : [])).uniqued())]
   }
 
   private func searchTerms(_ row: StartRow, in scene: Scene) -> (name: String, description: String)
   {
     switch row {
     case .file(let path): return (path, "")
-    case .demo(let place), .topic(_, let place):
-      let demo: DemoFile = scene.library.demos[place]
+    case .demo(let index), .topic(_, let index):
+      let demo: DemoFile = scene.library.demos[index]
       return (
         "\(demo.name) \(demo.title)",
         (["\(demo.kind)", demo.group.title] + demo.topics.map(\.question)).joined(separator: " ")
       )
     case .setting(let setting): return (setting.word, setting.explanation)
     case .pace: return ("pace", "the playback speed")
-    case .begin: return ("start the new cluster", "")
+    case .startCluster: return ("start the new cluster", "")
     }
   }
 
-  private func allChapters(in scene: Scene) -> [(title: String, rows: [StartRow])] {
+  private func allSections(in scene: Scene) -> [(title: String, rows: [StartRow])] {
     let (demos, openFile): ([DemoFile], String?) = (scene.library.demos, scene.library.openFile)
-    let isKnown = demos.contains { $0.path == openFile }
-    let file = openFile.flatMap { isKnown ? nil : [StartRow.file($0)] } ?? []
+    let isOpenFileADemo = demos.contains { $0.path == openFile }
+    let file = openFile.flatMap { isOpenFileADemo ? nil : [StartRow.file($0)] } ?? []
     let exercises: [Int] = demos.indices.filter { demos[$0].kind == .exercise }
     // These two settings apply only when MACs are used.
     let hidden: [Setting] = draft(in: scene).settings.usesMACs ? [] : [.requests, .keyRefresh]
-    let own = Self.settings.filter { !hidden.contains($0) }.map(StartRow.setting) + [.pace, .begin]
-    let groups: [(title: String, rows: [StartRow])] = DemoGroup.sorting(demos).map {
-      ($0.group.title, $0.places.map(StartRow.demo))
+    let setupRows =
+      Self.settings.filter { !hidden.contains($0) }.map(StartRow.setting) + [.pace, .startCluster]
+    let groups: [(title: String, rows: [StartRow])] = DemoGroup.grouping(demos).map {
+      ($0.group.title, $0.indices.map(StartRow.demo))
     }
     let indexes: [(title: String, rows: [StartRow])] = [
       ("All exercises in order", exercises.map(StartRow.demo)),
@@ -94,25 +95,25 @@ extension StartTab {
     ]
     return (file.isEmpty ? [] : [("The open file", file)])
       + (groups.isEmpty && file.isEmpty ? [("Lessons", [])] : groups)
-      + indexes.filter { !$0.rows.isEmpty } + [("Set up a new cluster", own)]
+      + indexes.filter { !$0.rows.isEmpty } + [("Set up a new cluster", setupRows)]
   }
 
   /// Selects the row of a demo, or else the first row; for an exercise, the one in the list of all exercises.
   mutating func select(demoAt path: String?, in scene: Scene) {
     let index: Int? = scene.library.demos.firstIndex { $0.path == path }
-    choice = index.flatMap { rows(in: scene).lastIndex(of: .demo($0)) } ?? 0
+    selectedIndex = index.flatMap { rows(in: scene).lastIndex(of: .demo($0)) } ?? 0
   }
 
   /// The first row of the next or previous section, wrapping around at both ends.
   private func startOfSection(_ direction: Int, in scene: Scene) -> Int {
     var starts: [Int] = []
     var row: Int = 0
-    for chapter in chapters(in: scene) where !chapter.rows.isEmpty {
+    for section in sections(in: scene) where !section.rows.isEmpty {
       starts.append(row)
-      row += chapter.rows.count
+      row += section.rows.count
     }
     guard !starts.isEmpty else { return 0 }
-    let current: Int = starts.lastIndex { $0 <= choice } ?? 0
+    let current: Int = starts.lastIndex { $0 <= selectedIndex } ?? 0
     return starts[(current + direction + starts.count) % starts.count]
   }
 
@@ -125,11 +126,11 @@ extension StartTab {
   }
 
   /// Returns all selectable rows in display order.
-  func rows(in scene: Scene) -> [StartRow] { chapters(in: scene).flatMap(\.rows) }
+  func rows(in scene: Scene) -> [StartRow] { sections(in: scene).flatMap(\.rows) }
 
   /// Returns the selected row; nil if no row matches the search.
   func selectedRow(in scene: Scene) -> StartRow? {
-    rows(in: scene).prefix(max(choice, 0) + 1).last
+    rows(in: scene).prefix(max(selectedIndex, 0) + 1).last
   }
 
   /// Returns the configuration for the new cluster: the edited one, or otherwise the current one.
@@ -138,16 +139,16 @@ extension StartTab {
   fileprivate mutating func perform(_ action: StartAction, _ context: inout ActionContext) {
     switch action {
     case .move(let distance):
-      choice = context.moved(
-        choice, by: distance, of: max(rows(in: context.scene).count, 1), "line")
+      selectedIndex = context.movedIndex(
+        selectedIndex, by: distance, of: max(rows(in: context.scene).count, 1), "line")
     case .section(let direction):
       let row: Int = startOfSection(direction, in: context.scene)
-      if row == choice { context.refuse("there is only one section") }
-      choice = row
+      if row == selectedIndex { context.refuse("there is only one section") }
+      selectedIndex = row
     case .choose: choose(&context)
-    case .point(let row):
-      if choice == row { return choose(&context) }
-      choice = row
+    case .click(let row):
+      if selectedIndex == row { return choose(&context) }
+      selectedIndex = row
     case .configure(let configuration): changedConfiguration = configuration
     case .find: context.request(.prompt("open "))
     }
@@ -157,12 +158,12 @@ extension StartTab {
     let scene: Scene = context.scene
     switch selectedRow(in: scene) {
     case .file(let path): context.request(.effect(.open(path)))
-    case .demo(let place), .topic(_, let place):
-      context.request(.effect(.open(scene.library.demos[place].path)))
+    case .demo(let index), .topic(_, let index):
+      context.request(.effect(.open(scene.library.demos[index].path)))
     case .setting(let setting):
-      context.request(.open(SettingWindow(.world(setting), of: draft(in: scene), in: scene)))
+      context.request(.open(SettingWindow(.cluster(setting), of: draft(in: scene), in: scene)))
     case .pace: context.request(.open(SettingWindow(.pace, of: draft(in: scene), in: scene)))
-    case .begin: context.request(.effect(.begin(draft(in: scene))))
+    case .startCluster: context.request(.effect(.startCluster(draft(in: scene))))
     case nil: context.refuse("nothing matches")
     }
   }

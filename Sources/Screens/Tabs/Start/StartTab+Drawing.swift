@@ -8,24 +8,24 @@ struct StartDrawing: ClickableDrawing {
   let tab: StartTab
 
   func draw(_ buffer: inout CellBuffer, _ region: Region) {
-    let places = startLayout(region)
-    for column in places.columns {
+    let layout = startLayout(region)
+    for column in layout.columns {
       let list: ListViewport = column.list
       for index in list.visibleIndices { draw(&buffer, column.lines[index], list.row(of: index)) }
-      scene.drawMore(&buffer, list.region, from: list.first, of: list.count)
+      scene.drawScrollArrows(&buffer, list.region, from: list.first, of: list.count)
     }
-    guard places.detail.rows > 0 else { return }
+    guard layout.detail.rows > 0 else { return }
     scene.drawDetails(
-      &buffer, tab.selectedRow(in: scene).map(startDetail) ?? [], in: places.detail, of: region)
-    scene.drawSearch(&buffer, tab.filter, above: places.detail)
+      &buffer, tab.selectedRow(in: scene).map(startDetail) ?? [], in: layout.detail, of: region)
+    scene.drawSearch(&buffer, tab.filter, above: layout.detail)
   }
 
   /// Returns the click target at a screen position, if any.
   func target(at position: Position, _ region: Region) -> ClickTarget? {
     for column in startLayout(region).columns {
-      guard let line = column.list.index(at: position), case .row(let place, _) = column.lines[line]
+      guard let line = column.list.index(at: position), case .row(let index, _) = column.lines[line]
       else { continue }
-      return .action(.onTab(StartAction.point(place)))
+      return .action(.onTab(StartAction.click(index)))
     }
     return nil
   }
@@ -50,48 +50,48 @@ extension StartDrawing {
 
   /// The regions of the tab: one column, or two if it is wide enough.
   func startLayout(_ region: Region) -> (columns: [StartColumn], detail: Region) {
-    let said = min(4, max(region.rows * 2 / 5, 0))
-    let (below, above) = region.split(bottom: said)
-    let list = above.split(bottom: said > 0 ? 1 : 0).rest.inset(horizontally: 2)
-    let chapters = startLines
-    guard list.columns >= 156, chapters.count > 2 else {
-      return ([column(list, chapters)], below.inset(horizontally: 2))
+    let detailRows = min(4, max(region.rows * 2 / 5, 0))
+    let (below, above) = region.split(bottom: detailRows)
+    let list = above.split(bottom: detailRows > 0 ? 1 : 0).rest.inset(horizontally: 2)
+    let sections = startLines
+    guard list.columns >= 156, sections.count > 2 else {
+      return ([column(list, sections)], below.inset(horizontally: 2))
     }
     let (left, right) = list.split(left: (list.columns - 4) / 2)
     let rest = right.split(left: 4).rest
     return (
-      [column(left, chapters.dropLast()), column(rest, chapters.suffix(1))],
+      [column(left, sections.dropLast()), column(rest, sections.suffix(1))],
       below.inset(horizontally: 2)
     )
   }
 
-  private func column(_ region: Region, _ chapters: [[StartLine]]) -> StartColumn {
-    let lines: [StartLine] = Array(chapters.joined(separator: [.empty]))
-    let chosen = lines.firstIndex {
-      if case .row(tab.choice, _) = $0 { true } else { false }
+  private func column(_ region: Region, _ sections: [[StartLine]]) -> StartColumn {
+    let lines: [StartLine] = Array(sections.joined(separator: [.empty]))
+    let selectedLine = lines.firstIndex {
+      if case .row(tab.selectedIndex, _) = $0 { true } else { false }
     }
     // When the first row is selected, keep its heading visible too.
-    let row = chosen ?? 0
+    let row = selectedLine ?? 0
     let list: ListViewport = ListViewport(region, count: lines.count, centring: row <= 1 ? 0 : row)
     return StartColumn(list: list, lines: lines)
   }
 
   /// The lines of each section, starting with its heading.
   private var startLines: [[StartLine]] {
-    var place = 0
-    return tab.chapters(in: scene).map { chapter in
-      var lines = [StartLine.heading(chapter.title)]
-      for row in chapter.rows {
-        lines.append(.row(place, row))
-        place += 1
+    var index = 0
+    return tab.sections(in: scene).map { section in
+      var lines = [StartLine.heading(section.title)]
+      for row in section.rows {
+        lines.append(.row(index, row))
+        index += 1
       }
-      if chapter.rows.isEmpty {
+      if section.rows.isEmpty {
         let filter: TypedFilter = tab.filter
         lines.append(
           .remark(
             filter.isEmpty
               ? "No scenarios were found in ./demos. Press / to open a file by name."
-              : filter.noMatch))
+              : filter.noMatchMessage))
       }
       return lines
     }
@@ -102,11 +102,11 @@ extension StartDrawing {
     case .empty: break
     case .heading(let title): scene.put(&buffer, [[Span(title, Style(.label, .bold))]], in: region)
     case .remark(let text): scene.put(&buffer, [[Span("  " + text, .quiet)]], in: region)
-    case .row(let place, let row):
+    case .row(let index, let row):
       let inner = region.inset(horizontally: 1)
       scene.put(&buffer, [spans(row, inner.columns)], in: inner)
-      guard place == tab.choice else { return }
-      scene.markChosen(&buffer, inner)
+      guard index == tab.selectedIndex else { return }
+      scene.highlightSelectedRow(&buffer, inner)
     }
   }
 }
@@ -115,45 +115,49 @@ extension StartDrawing {
 extension StartDrawing {
   func spans(_ row: StartRow, _ width: Int) -> [Span] {
     switch row {
-    case .file(let path): return [Span("\(path)  ", Style(.key)), openNow]
-    case .demo(let place): return spans(scene.library.demos[place], width)
-    case .topic(let topic, let place):
-      let name = label(scene.library.demos[place])
-      let room = max(width - name.columns - 2, 0)
+    case .file(let path): return [Span("\(path)  ", Style(.key)), openNowLabel]
+    case .demo(let index): return spans(scene.library.demos[index], width)
+    case .topic(let topic, let index):
+      let name = label(scene.library.demos[index])
+      let availableWidth = max(width - name.columns - 2, 0)
       return [
-        Span(topic.question.cut(columns: room, ellipsis: text(glyphs.ellipsis)).left(room + 2)),
+        Span(
+          topic.question.cut(columns: availableWidth, ellipsis: text(glyphs.ellipsis)).leftAligned(
+            availableWidth + 2)),
         Span(name, Style(.key)),
       ]
     case .setting(let setting):
       let value = setting.text(in: tab.draft(in: scene))
       let isChanged = value != setting.text(in: world.configuration)
-      return self.setting(setting.word, value, setting.explanation, isChanged)
+      return self.settingSpans(setting.word, value, setting.explanation, isChanged)
     case .pace:
-      return self.setting("pace", scene.preferences.speed.word, "the playback speed", false)
-    case .begin: return [Span(beginning(width), Style(.key))]
+      return self.settingSpans("pace", scene.preferences.speed.label, "the playback speed", false)
+    case .startCluster: return [Span(startClusterText(width), Style(.key))]
     }
   }
 
-  private var openNow: Span { Span("open now", .done) }
+  private var openNowLabel: Span { Span("open now", .done) }
 
   private func spans(_ demo: DemoFile, _ width: Int) -> [Span] {
-    let name = Span(label(demo).left(12) + " ", Style(.key))
+    let name = Span(label(demo).leftAligned(12) + " ", Style(.key))
     let isOpen = demo.path == scene.library.openFile
-    let end =
-      demo.kind == .exercise && (!isOpen || scene.library.solved.fewest[demo.name] != nil)
-      ? [solved(demo)]
+    let statusLabel =
+      demo.kind == .exercise && (!isOpen || scene.library.solved.fewestCommands[demo.name] != nil)
+      ? [exerciseStatus(demo)]
       : isOpen
-        ? [openNow]
+        ? [openNowLabel]
         : demo.stops.map { [Span(pluralised($0, "stop"), .quiet)] }
           ?? [Span("session", .quiet)]
-    let room = max(width - name.columns - end.columns - 2, 0)
-    let title = demo.title.cut(columns: room, ellipsis: text(glyphs.ellipsis))
-    return [name, Span(title.left(room + 2))] + end
+    let availableWidth = max(width - name.columns - statusLabel.columns - 2, 0)
+    let title = demo.title.cut(columns: availableWidth, ellipsis: text(glyphs.ellipsis))
+    return [name, Span(title.leftAligned(availableWidth + 2))] + statusLabel
   }
 
   /// Returns an exercise's status: "to do", or the fewest commands with which it was solved.
-  private func solved(_ demo: DemoFile) -> Span {
-    guard let count = scene.library.solved.fewest[demo.name] else { return Span("to do", .quiet) }
+  private func exerciseStatus(_ demo: DemoFile) -> Span {
+    guard let count = scene.library.solved.fewestCommands[demo.name] else {
+      return Span("to do", .quiet)
+    }
     return Span("\(text(glyphs.done)) \(pluralised(count, "command"))", .done)
   }
 
@@ -167,22 +171,22 @@ extension StartDrawing {
     }
   }
 
-  private func setting(
+  private func settingSpans(
     _ name: String, _ value: String, _ explanation: String, _ isChanged: Bool
   ) -> [Span] {
     [
-      Span(name.left(15), Style(.key)),
+      Span(name.leftAligned(15), Style(.key)),
       Span(
-        (value + (isChanged ? " \(text(glyphs.mark))" : "")).left(16),
+        (value + (isChanged ? " \(text(glyphs.mark))" : "")).leftAligned(16),
         isChanged ? Style(.notice, .bold) : .plain),
       Span(scene.ascii(explanation), .quiet),
     ]
   }
 
   /// Returns the text of the row that starts the new cluster, listing as many settings as fit.
-  private func beginning(_ width: Int) -> String {
+  private func startClusterText(_ width: Int) -> String {
     let draft = tab.draft(in: scene)
-    func beginRow(_ settings: [Setting]) -> String {
+    func rowText(_ settings: [Setting]) -> String {
       "Start the new cluster with "
         + settings.map { "\($0.word)=\($0.text(in: draft))" }.joined(separator: " ")
     }
@@ -190,42 +194,45 @@ extension StartDrawing {
       [.replicas, .checkpoints, .log, .assignAhead, .batch, .timeout, .clients, .seed, .latency],
       [.replicas, .checkpoints, .log, .seed, .latency], [.replicas, .checkpoints, .log, .seed],
     ]
-    let chosen: [Setting] = Setting.optimisations(in: draft)
-    let rows: [String] = basics.map { beginRow($0 + chosen) }
-    guard !chosen.isEmpty else { return fitting(width, rows) }
+    let optimisations: [Setting] = Setting.optimisations(in: draft)
+    let rows: [String] = basics.map { rowText($0 + optimisations) }
+    guard !optimisations.isEmpty else { return fitting(width, rows) }
     return fitting(
-      width, rows + [beginRow([.replicas] + chosen), "Start the new cluster with these settings"])
+      width,
+      rows + [rowText([.replicas] + optimisations), "Start the new cluster with these settings"])
   }
 
   /// Returns the details of a row: what Enter does, and the equivalent command.
   func startDetail(_ row: StartRow) -> [[Span]] {
     func line(_ text: String) -> [Span] { [Span("Command: ", .label), Span(text, Style(.key))] }
-    let kept = [
+    let autosaveNote = [
       Span(
         scene.library.isAutosaved
           ? "Your current session is autosaved (pbftscope resume --list)."
           : "Your current session is not autosaved. To keep it, type :save \"FILE\".", .quiet)
     ]
     switch row {
-    case .file: return [[Span("Enter restarts this file.")], line("open again"), kept]
-    case .demo(let place):
-      let demo = scene.library.demos[place]
+    case .file: return [[Span("Enter restarts this file.")], line("open again"), autosaveNote]
+    case .demo(let index):
+      let demo = scene.library.demos[index]
       let isOpen = demo.path == scene.library.openFile
       let title = [Span(demo.title, Style(.plain, .bold))]
-      let enter =
+      let enterHint =
         isOpen
         ? "Enter restarts this demo. "
         : demo.kind == .exercise
           ? "Enter opens the exercise. "
           : "Enter opens the demo. "
-      return [title, [Span(enter)] + line(isOpen ? "open again" : "open \(demo.name)"), kept]
-    case .topic(let topic, let place):
+      return [
+        title, [Span(enterHint)] + line(isOpen ? "open again" : "open \(demo.name)"), autosaveNote,
+      ]
+    case .topic(let topic, let index):
       let section = topic.section.isEmpty ? "" : " (section \(topic.section) of the paper)"
       return [
         [Span(topic.question, Style(.plain, .bold)), Span(section, .quiet)],
         [Span("Enter opens the lesson. ")]
-          + line("open \(scene.library.demos[place].name)"),
-        kept,
+          + line("open \(scene.library.demos[index].name)"),
+        autosaveNote,
       ]
     case .setting(let setting):
       return [
@@ -234,11 +241,11 @@ extension StartDrawing {
       ]
     case .pace:
       return [
-        [Span("pace", Style(.plain, .bold)), Span(": \(scene.preferences.speed.meaning).")],
+        [Span("pace", Style(.plain, .bold)), Span(": \(scene.preferences.speed.explanation).")],
         [Span("Enter changes the pace. The keys * and _ change it on any tab.")],
       ]
-    case .begin:
-      return [line("world \(tab.draft(in: scene).text)"), kept]
+    case .startCluster:
+      return [line("world \(tab.draft(in: scene).text)"), autosaveNote]
     }
   }
 }

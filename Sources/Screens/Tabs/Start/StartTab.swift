@@ -4,7 +4,7 @@ internal import Simulation
 /// The Start tab: the list of demos, and the settings for a new cluster.
 struct StartTab: TabDefinition {
   /// The index of the selected row among the selectable rows.
-  var choice: Int = 0
+  var selectedIndex: Int = 0
   /// The settings for a new cluster, once the user has changed one.
   var changedConfiguration: Configuration?
   private(set) var filter: TypedFilter = TypedFilter()
@@ -41,8 +41,8 @@ struct StartTab: TabDefinition {
       let demos: [DemoFile] = context.scene.library.demos
       tab.filter = TypedFilter(words.joined(separator: " "))
       let lines: [String] = tab.rows(in: context.scene).compactMap {
-        if case .demo(let place) = $0 {
-          "open \(demos[place].name)  # \(demos[place].title)"
+        if case .demo(let index) = $0 {
+          "open \(demos[index].name)  # \(demos[index].title)"
         } else {
           nil
         }
@@ -58,15 +58,17 @@ struct StartTab: TabDefinition {
   mutating func setSearch(_ filter: TypedFilter, in scene: Scene) {
     let selected: StartRow? = filter.isEmpty ? selectedRow(in: scene) : nil
     self.filter = filter
-    choice = selected.flatMap(rows(in: scene).firstIndex) ?? 0
+    selectedIndex = selected.flatMap(rows(in: scene).firstIndex) ?? 0
   }
 
   func parts(_ scene: Scene, _ bodyLayout: BodyLayout) -> [ScreenPart] {
-    [StartDrawing(scene: scene, tab: self).part(bodyLayout.above)]
+    [StartDrawing(scene: scene, tab: self).part(bodyLayout.tabArea)]
   }
 
   mutating func refresh(_ context: inout ActionContext) {
     if context.cursor.tab != .start, !filter.isEmpty { setSearch(TypedFilter(), in: context.scene) }
-    if choice > 0 { choice = max(min(choice, rows(in: context.scene).count - 1), 0) }
+    if selectedIndex > 0 {
+      selectedIndex = max(min(selectedIndex, rows(in: context.scene).count - 1), 0)
+    }
   }
 }

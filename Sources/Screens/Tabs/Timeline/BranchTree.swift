@@ -21,15 +21,15 @@ struct BranchTree {
     end = branches.map(\.end).max() ?? 0
     var children: [[Int]] = branches.map { _ in [] }
     for index in branches.indices { branches[index].parent.map { children[$0].append(index) } }
-    var waiting = [Row(branch: 0, depth: 0, parent: nil)]
-    while let row = waiting.popLast() {
-      let place = rows.count
+    var stack = [Row(branch: 0, depth: 0, parent: nil)]
+    while let row = stack.popLast() {
+      let rowIndex = rows.count
       rows.append(row)
       // Push the latest fork last, so that it is popped and listed first.
       let sorted = children[row.branch].sorted {
         (branches[$0].fork, $1) < (branches[$1].fork, $0)
       }
-      waiting += sorted.map { Row(branch: $0, depth: row.depth + 1, parent: place) }
+      stack += sorted.map { Row(branch: $0, depth: row.depth + 1, parent: rowIndex) }
     }
   }
 

@@ -13,7 +13,7 @@ enum TimelineAction: TabAction {
   /// Moves the selection down by this many branches, or up if negative.
   case move(Int)
   /// Goes to the end of the selected branch.
-  case goThere
+  case goToSelectedBranch
   /// Selects the branch at this index and, if `step` is not nil, goes to that step of it.
   case choose(Int, step: Int?)
 
@@ -22,15 +22,16 @@ enum TimelineAction: TabAction {
     switch self {
     case .move(let distance):
       let tree: BranchTree = BranchTree(history.branches)
-      let row: Int = context.moved(
-        tree.row(of: tab.choice), by: distance, of: tree.rows.count, "branch")
-      tab.choice = tree.rows[row].branch
-    case .goThere where tab.choice == history.branch:
+      let row: Int = context.movedIndex(
+        tree.row(of: tab.selectedBranch), by: distance, of: tree.rows.count, "branch")
+      tab.selectedBranch = tree.rows[row].branch
+    case .goToSelectedBranch where tab.selectedBranch == history.branch:
       context.notice = Notice(
-        "you are already on \(history.branches[tab.choice].name); End goes to its last step")
-    case .goThere: context.request(.goToBranch(tab.choice))
+        "you are already on \(history.branches[tab.selectedBranch].name); End goes to its last step"
+      )
+    case .goToSelectedBranch: context.request(.goToBranch(tab.selectedBranch))
     case .choose(let index, let step):
-      tab.choice = index
+      tab.selectedBranch = index
       if let step {
         context.request(.time(.goTo(step: step, branch: history.branches[index].name)))
       }
@@ -41,13 +42,13 @@ enum TimelineAction: TabAction {
 extension TimelineTab {
   /// Returns a summary of the state at the end of a branch, from the cache if possible.
   func summary(of branch: Int, in scene: Scene) -> BranchSummary {
-    known(branch, in: scene) ?? scene.history.summary(of: branch)
+    cachedSummary(branch, in: scene) ?? scene.history.summary(of: branch)
   }
 
-  private func known(_ branch: Int, in scene: Scene) -> BranchSummary? {
-    guard summaries.indices.contains(branch), let known = summaries[branch] else { return nil }
-    let there = scene.history.branches[branch]
-    return known.id == there.id && known.end == there.end ? known.summary : nil
+  private func cachedSummary(_ branch: Int, in scene: Scene) -> BranchSummary? {
+    guard summaries.indices.contains(branch), let cached = summaries[branch] else { return nil }
+    let current = scene.history.branches[branch]
+    return cached.id == current.id && cached.end == current.end ? cached.summary : nil
   }
 
   /// Validates the selection and caches the summaries of the visible branches; called after every
@@ -56,17 +57,18 @@ extension TimelineTab {
   /// When the history switches to another branch, the selection follows.
   mutating func refresh(_ context: inout ActionContext) {
     let history: History = context.history
-    let present = history.branches[history.branch].id
-    if present != followedBranch || !history.branches.indices.contains(choice) {
-      choice = history.branch
+    let currentBranchID = history.branches[history.branch].id
+    if currentBranchID != followedBranch || !history.branches.indices.contains(selectedBranch) {
+      selectedBranch = history.branch
     }
-    followedBranch = present
-    guard context.cursor.tab == .timeline, context.display.hasRoom else { return }
+    followedBranch = currentBranchID
+    guard context.cursor.tab == .timeline, context.display.meetsMinimumSize else { return }
     let tree = BranchTree(history.branches)
     let drawing: TimelineDrawing = TimelineDrawing(scene: context.scene, tab: self)
-    let list: ListViewport = drawing.timelineTabLayout(context.layout.above, tree).list
+    let list: ListViewport = drawing.timelineTabLayout(context.layout.tabArea, tree).list
     summaries += Array(repeating: nil, count: max(history.branches.count - summaries.count, 0))
-    for row in tree.rows[list.visibleIndices] where known(row.branch, in: context.scene) == nil {
+    for row in tree.rows[list.visibleIndices]
+    where cachedSummary(row.branch, in: context.scene) == nil {
       let branch = history.branches[row.branch]
       summaries[row.branch] = CachedBranchSummary(
         id: branch.id, end: branch.end, summary: history.summary(of: row.branch))
@@ -74,7 +76,7 @@ extension TimelineTab {
   }
 
   /// Keeps the selection on its branch after other branches have been deleted.
-  mutating func renumber(_ oldNames: [String], as history: History) {
-    choice = history.index(named: oldNames[choice]) ?? history.branch
+  mutating func updateBranchIndices(_ oldNames: [String], toMatch history: History) {
+    selectedBranch = history.index(named: oldNames[selectedBranch]) ?? history.branch
   }
 }

@@ -9,7 +9,7 @@ struct TimelineLayout {
   let heading, detail: Region
   let list: ListViewport
   /// The three columns of the list: branch names, timeline bars and summaries.
-  let names, bars, facts: Region
+  let names, bars, summaries: Region
   let bar: TimelineBar
 }
 
@@ -22,128 +22,133 @@ struct TimelineDrawing: ClickableDrawing {
     let inside = region.inset(horizontally: 2)
     let (heading, below) = inside.split(top: 1)
     let (list, rest) = below.split(top: min(tree.rows.count, max(below.rows - 5, 1)))
-    let names = tree.rows.map { history.branches[$0.branch].name.columns + $0.depth + 3 }
+    let nameWidths = tree.rows.map { history.branches[$0.branch].name.columns + $0.depth + 3 }
     // Keep the column wide enough for its heading even if all names are short.
-    let width = min(max(names.max() ?? 0, 9), max(inside.columns / 4, 12))
+    let width = min(max(nameWidths.max() ?? 0, 9), max(inside.columns / 4, 12))
     let (left, others) = list.split(left: width)
-    let (right, middle) = others.split(right: factsWidth)
+    let (right, middle) = others.split(right: summaryWidth)
     let bars = middle.inset(right: 1)
-    let row = tree.row(of: tab.choice)
+    let row = tree.row(of: tab.selectedBranch)
     return TimelineLayout(
       heading: heading, detail: rest.split(top: 1).rest,
       list: ListViewport(list, count: tree.rows.count, centring: row), names: left, bars: bars,
-      facts: right,
+      summaries: right,
       bar: TimelineBar(last: tree.end, columns: bars.columns))
   }
 
   func draw(_ buffer: inout CellBuffer, _ region: Region) {
     let history = history
     let tree = BranchTree(history.branches)
-    let places = timelineTabLayout(region, tree)
-    drawTreeHeading(&buffer, places)
-    let verticals = drawVerticals(&buffer, places, tree)
-    let present = history.line(of: history.branch)
-    for (row, line) in tree.rows[places.list.visibleIndices].enumerated() {
-      drawName(&buffer, places.names.row(row), line)
-      let stretch = present.first { $0.branch == line.branch }
+    let layout = timelineTabLayout(region, tree)
+    drawTreeHeading(&buffer, layout)
+    let junctionRows = drawVerticals(&buffer, layout, tree)
+    let currentPath = history.path(of: history.branch)
+    for (row, line) in tree.rows[layout.list.visibleIndices].enumerated() {
+      drawName(&buffer, layout.names.row(row), line)
+      let segment = currentPath.first { $0.branch == line.branch }
       let branch = history.branches[line.branch]
-      let here = history.moment
+      let currentMoment = history.moment
       TimelineRowDrawing(scene: scene).drawLine(
-        &buffer, places.bars.row(row), places.bar,
+        &buffer, layout.bars.row(row), layout.bar,
         painter: TimelinePainter(history, branch: line.branch), steps: branch.fork...branch.end,
         start: line.parent == nil
           ? nil
-          : verticals.contains(row) ? glyphs.light.teeRight : glyphs.light.bottomLeft,
-        reached: stretch.map { min($0.last, history.step) },
-        here: here.branch == line.branch ? here.step : nil)
-      buffer.put(facts(line.branch), at: places.facts.row(row).origin, maxWidth: factsWidth)
+          : junctionRows.contains(row) ? glyphs.light.teeRight : glyphs.light.bottomLeft,
+        reached: segment.map { min($0.last, history.step) },
+        currentStep: currentMoment.branch == line.branch ? currentMoment.step : nil)
+      buffer.put(
+        summarySpans(line.branch), at: layout.summaries.row(row).origin, maxWidth: summaryWidth)
     }
-    scene.drawMore(&buffer, places.list.region, from: places.list.first, of: tree.rows.count)
-    scene.drawDetails(&buffer, branchDetail(tab.choice), in: places.detail, of: region)
+    scene.drawScrollArrows(
+      &buffer, layout.list.region, from: layout.list.first, of: tree.rows.count)
+    scene.drawDetails(&buffer, branchDetail(tab.selectedBranch), in: layout.detail, of: region)
   }
 
   /// Returns the action that selects the clicked branch, and also the clicked step if the position
   /// is on its bar.
   func target(at position: Position, _ region: Region) -> ClickTarget? {
     let tree = BranchTree(history.branches)
-    let places = timelineTabLayout(region, tree)
-    guard let row = places.list.index(at: position) else { return nil }
+    let layout = timelineTabLayout(region, tree)
+    guard let row = layout.list.index(at: position) else { return nil }
     let index = tree.rows[row].branch
     let branch = history.branches[index]
-    let cell = position.x - places.bars.x
-    let (first, last) = (places.bar.cell(of: branch.fork), places.bar.cell(of: branch.end))
-    guard places.bars.contains(position), first...max(first + 1, last) ~= cell else {
+    let cell = position.x - layout.bars.x
+    let (first, last) = (layout.bar.cell(of: branch.fork), layout.bar.cell(of: branch.end))
+    guard layout.bars.contains(position), first...max(first + 1, last) ~= cell else {
       return .action(.onTab(TimelineAction.choose(index, step: nil)))
     }
     // A click on the last cell goes to the branch's end, even if that cell also covers earlier
     // steps.
-    let step = cell >= last ? branch.end : places.bar.step(at: cell)
+    let step = cell >= last ? branch.end : layout.bar.step(at: cell)
     return .action(.onTab(TimelineAction.choose(index, step: max(step, branch.fork))))
   }
 
-  private func drawTreeHeading(_ buffer: inout CellBuffer, _ places: TimelineLayout) {
-    let y = places.heading.y
+  private func drawTreeHeading(_ buffer: inout CellBuffer, _ layout: TimelineLayout) {
+    let y = layout.heading.y
     func put(_ text: String, _ x: Int) {
       buffer.put(text, at: Position(x: x, y: y), style: Style(.label, .bold))
     }
-    put("  branch", places.heading.x)
-    put("0", places.bars.x)
-    buffer.put([Span("\(places.bar.last)", Style(.label, .bold))], endingAt: places.bars.endX, y: y)
-    put("   end \(formatter.terms.view)  exec safe", places.facts.x)
+    put("  branch", layout.heading.x)
+    put("0", layout.bars.x)
+    buffer.put([Span("\(layout.bar.last)", Style(.label, .bold))], endingAt: layout.bars.endX, y: y)
+    put("   end \(formatter.terms.view)  exec safe", layout.summaries.x)
   }
 
   /// Draws the visible parts of the vertical lines that connect branches to their parents.
   ///
   /// Returns the visible rows whose first cell lies on such a line, and so needs a T-junction.
   private func drawVerticals(
-    _ buffer: inout CellBuffer, _ places: TimelineLayout, _ tree: BranchTree
+    _ buffer: inout CellBuffer, _ layout: TimelineLayout, _ tree: BranchTree
   ) -> Set<Int> {
-    let (list, first): (Region, Int) = (places.list.region, places.list.first)
-    var passed: Set<Int> = []
-    for (place, row) in tree.rows.enumerated() {
-      guard let parent = row.parent, place > first else { continue }
-      let cell = places.bar.cell(of: history.branches[row.branch].fork)
+    let (list, first): (Region, Int) = (layout.list.region, layout.list.first)
+    var junctionRows: Set<Int> = []
+    for (rowIndex, row) in tree.rows.enumerated() {
+      guard let parent = row.parent, rowIndex > first else { continue }
+      let cell = layout.bar.cell(of: history.branches[row.branch].fork)
       let top = max(parent + 1 - first, 0)
-      for y in top..<max(min(place - first, list.rows), top) {
-        buffer[places.bars.x + cell, list.y + y] = Cell(glyphs.light.vertical, Style(.frame))
+      for y in top..<max(min(rowIndex - first, list.rows), top) {
+        buffer[layout.bars.x + cell, list.y + y] = Cell(glyphs.light.vertical, Style(.frame))
         let other = tree.rows[first + y].branch
-        if places.bar.cell(of: history.branches[other].fork) == cell { passed.insert(y) }
+        if layout.bar.cell(of: history.branches[other].fork) == cell { junctionRows.insert(y) }
       }
     }
-    return passed
+    return junctionRows
   }
 
   private func drawName(_ buffer: inout CellBuffer, _ region: Region, _ row: BranchTree.Row) {
-    let isPresent = row.branch == history.branch
-    let isChosen = row.branch == tab.choice
-    let mark = Span((isPresent ? text(glyphs.here) : " ") + " ", Style(.focus))
+    let isCurrent = row.branch == history.branch
+    let isChosen = row.branch == tab.selectedBranch
+    let mark = Span((isCurrent ? text(glyphs.currentPosition) : " ") + " ", Style(.focus))
     let name = history.branches[row.branch].name
     // Reduce the indent rather than truncate the name; the connecting lines still show the tree's
     // structure.
-    let room = max(region.columns - 3 - name.columns, 0)
-    let indent = String(repeating: " ", count: min(row.depth, room))
+    let maxIndent = max(region.columns - 3 - name.columns, 0)
+    let indent = String(repeating: " ", count: min(row.depth, maxIndent))
     buffer.put(
-      [mark, Span(indent), Span(name, isPresent ? Style(.focus) : .plain)], at: region.origin,
+      [mark, Span(indent), Span(name, isCurrent ? Style(.focus) : .plain)], at: region.origin,
       maxWidth: region.columns - 1, ellipsis: glyphs.ellipsis)
-    if isChosen { scene.markChosen(&buffer, region.inset(right: 1)) }
+    if isChosen { scene.highlightSelectedRow(&buffer, region.inset(right: 1)) }
   }
 
   /// The width of the column of views or ballots, with the space before it.
   private var viewWidth: Int { formatter.terms.view.columns + 1 }
-  private var factsWidth: Int { 17 + viewWidth }
+  private var summaryWidth: Int { 17 + viewWidth }
 
   /// Returns a branch's last step, with the view, the last executed sequence number and the safety
   /// status at that step.
-  private func facts(_ branch: Int) -> [Span] {
+  private func summarySpans(_ branch: Int) -> [Span] {
     let summary = tab.summary(of: branch, in: scene)
     let end = history.branches[branch].end
     let safe =
       summary.violations == 0
-      ? Span(text(glyphs.done).right(5), .done) : Span("!\(summary.violations)".right(5), .fault)
+      ? Span(text(glyphs.done).rightAligned(5), .done)
+      : Span("!\(summary.violations)".rightAligned(5), .fault)
     return [
-      Span("\(end)".right(6)),
-      Span((summary.view.map { formatter.short($0) } ?? "-").right(viewWidth), Style(.viewChange)),
-      Span("\(summary.executed.number)".right(6)), safe,
+      Span("\(end)".rightAligned(6)),
+      Span(
+        (summary.view.map { formatter.short($0) } ?? "-").rightAligned(viewWidth),
+        Style(.viewChange)),
+      Span("\(summary.executed.number)".rightAligned(6)), safe,
     ]
   }
 
@@ -172,9 +177,11 @@ struct TimelineDrawing: ClickableDrawing {
           Span("v ", Style(.key)),
           Span("compares branches"),
         ])
-    for note in history.notes(along: history.line(of: index)) {
+    for note in history.notes(along: history.path(of: index)) {
       let style = note.step == history.step ? Style(.lesson) : .plain
-      lines.append([Span("\(note.step)".right(6) + "  ", .label), Span("\"\(note.text)\"", style)])
+      lines.append([
+        Span("\(note.step)".rightAligned(6) + "  ", .label), Span("\"\(note.text)\"", style),
+      ])
     }
     return lines
   }

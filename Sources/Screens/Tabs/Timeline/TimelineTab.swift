@@ -5,7 +5,7 @@ internal import Simulation
 /// The Timeline tab: the tree of branches.
 struct TimelineTab: TabDefinition {
   /// The index of the selected branch.
-  var choice: Int = 0
+  var selectedBranch: Int = 0
   /// The stable ID of the history's current branch at the last refresh, used to detect a branch
   /// switch.
   var followedBranch: Int = 0
@@ -20,18 +20,19 @@ struct TimelineTab: TabDefinition {
       [.down, .character("j")], "↓ j", TimelineAction.move(1), "branch", "select the next branch",
       rank: 1),
     key(
-      [.enter], "Enter", TimelineAction.goThere, "go to", "go to the end of the selected branch",
+      [.enter], "Enter", TimelineAction.goToSelectedBranch, "go to",
+      "go to the end of the selected branch",
       rank: 0),
   ]
 
   func selection(in scene: Scene) -> SelectedItem { .other(name: "a branch") }
 
   func parts(_ scene: Scene, _ bodyLayout: BodyLayout) -> [ScreenPart] {
-    [TimelineDrawing(scene: scene, tab: self).part(bodyLayout.above)]
+    [TimelineDrawing(scene: scene, tab: self).part(bodyLayout.tabArea)]
   }
 
   mutating func open(from selection: SelectedItem, _ context: inout ActionContext) {
-    choice = context.history.branch
+    selectedBranch = context.history.branch
   }
 
   static let queries: [TabQuery] = [
@@ -52,14 +53,14 @@ extension TimelineDrawing {
       let origin =
         branch.parent.map { "branched from \(history.branches[$0].name) after step \(branch.fork)" }
         ?? "the first branch"
-      let here = index == history.branch ? " (current)" : ""
-      return "\(branch.name)\(here), \(origin), ends at step \(branch.end): "
+      let currentSuffix = index == history.branch ? " (current)" : ""
+      return "\(branch.name)\(currentSuffix), \(origin), ends at step \(branch.end): "
         + formatter.summary(tab.summary(of: index, in: scene))
     }
   }
 
   fileprivate var noteLines: [String] {
-    let notes = history.notes(along: history.line(of: history.branch))
+    let notes = history.notes(along: history.path(of: history.branch))
     return notes.isEmpty ? ["there are no notes"] : notes.map { "step \($0.step): \($0.text)" }
   }
 }

@@ -22,7 +22,7 @@ struct ViewChangeColumns {
   var divider: Int { contents.upperBound }
 
   /// The preferred width of each part of the table, excluding the gap after it.
-  struct Needs {
+  struct PreferredWidths {
     let label, base: Int
     let wideEntry, narrowEntry: Int
     /// The width of the headings, timers and remarks between the labels and the divider.
@@ -30,48 +30,59 @@ struct ViewChangeColumns {
     let symbol: Int
   }
 
-  private static let word: Int = 9
+  private static let deliveryWordWidth: Int = 9
 
   init(
-    _ table: ViewChangeTable, _ needs: Needs, width: Int, sequence: SequenceNumber?,
+    _ table: ViewChangeTable, _ preferred: PreferredWidths, width: Int, sequence: SequenceNumber?,
     column: ViewChangeTable.Column?
   ) {
-    label = 0..<needs.label
-    let start: Int = needs.label + 1
-    base = start..<start + needs.base
-    let first: Int = needs.base == 0 ? start : base.upperBound + 1
-    let room: Int = width - first - 2
+    label = 0..<preferred.label
+    let start: Int = preferred.label + 1
+    base = start..<start + preferred.base
+    let entriesStart: Int = preferred.base == 0 ? start : base.upperBound + 1
+    let availableWidth: Int = width - entriesStart - 2
     let (count, recipients): (Int, Int) = (table.sequences.count, table.columns.count)
     func fits(_ entry: Int, _ cell: Int, sequences: Int = table.sequences.count) -> Bool {
-      max(sequences * (entry + 1), 7) + recipients * (cell + 1) <= room
+      max(sequences * (entry + 1), 7) + recipients * (cell + 1) <= availableWidth
     }
-    hasWords = fits(needs.narrowEntry, Self.word, sequences: min(count, 4))
-    let cell: Int = hasWords ? Self.word : needs.symbol
-    isWide = fits(needs.wideEntry, cell)
-    let entry: Int = isWide ? needs.wideEntry : needs.narrowEntry
-    let reserved: Int = max(min(count, 3) * (entry + 1), 7)
-    let shown: Int = min(recipients, max((room - reserved) / (cell + 1), 2))
-    let spare: Int = max(room - shown * (cell + 1), 0)
-    let visible: Int = min(count, max(spare / (entry + 1), 1))
+    hasWords = fits(preferred.narrowEntry, Self.deliveryWordWidth, sequences: min(count, 4))
+    let cellWidth: Int = hasWords ? Self.deliveryWordWidth : preferred.symbol
+    isWide = fits(preferred.wideEntry, cellWidth)
+    let entryWidth: Int = isWide ? preferred.wideEntry : preferred.narrowEntry
+    let reservedWidth: Int = max(min(count, 3) * (entryWidth + 1), 7)
+    let visibleDeliveryCount: Int = min(
+      recipients, max((availableWidth - reservedWidth) / (cellWidth + 1), 2))
+    let remainingWidth: Int = max(availableWidth - visibleDeliveryCount * (cellWidth + 1), 0)
+    let visibleSequenceCount: Int = min(count, max(remainingWidth / (entryWidth + 1), 1))
     // Use wider gaps between columns if there is space.
-    let gap: Int = isWide && hasWords && fits(entry + 2, cell + 2) ? 3 : 1
-    let from: Int = ListViewport.first(
-      centring: table.sequences.firstIndex { $0 == sequence } ?? count - 1, of: count, in: visible)
-    sequences = table.sequences[from..<from + visible].enumerated().map { index, n in
-      let x: Int = first + index * (entry + gap)
-      return (n, x..<x + entry)
-    }
-    let used: Int = max(
-      visible * (entry + gap), min(needs.contents - (first - start), spare - shown * (gap - 1)))
-    contents = start..<first + used
-    let others: [ViewChangeTable.Column] = Array(table.columns.dropFirst())
-    let skipped: Int = ListViewport.first(
-      centring: others.firstIndex { $0 == column } ?? 0, of: others.count, in: max(shown - 1, 0))
-    deliveries = (table.columns.prefix(1) + others.dropFirst(skipped).prefix(max(shown - 1, 0)))
-      .enumerated().map { index, column in
-        let x: Int = first + used + 2 + index * (cell + gap)
-        return (column, x..<x + cell)
+    let gap: Int = isWide && hasWords && fits(entryWidth + 2, cellWidth + 2) ? 3 : 1
+    let firstSequenceIndex: Int = ListViewport.first(
+      centring: table.sequences.firstIndex { $0 == sequence } ?? count - 1, of: count,
+      in: visibleSequenceCount)
+    sequences = table.sequences[firstSequenceIndex..<firstSequenceIndex + visibleSequenceCount]
+      .enumerated().map { index, n in
+        let x: Int = entriesStart + index * (entryWidth + gap)
+        return (n, x..<x + entryWidth)
       }
-    (hiddenSequences, hiddenDeliveries) = (count - visible, recipients - shown)
+    let entriesWidth: Int = max(
+      visibleSequenceCount * (entryWidth + gap),
+      min(
+        preferred.contents - (entriesStart - start),
+        remainingWidth - visibleDeliveryCount * (gap - 1)))
+    contents = start..<entriesStart + entriesWidth
+    let otherColumns: [ViewChangeTable.Column] = Array(table.columns.dropFirst())
+    let skipped: Int = ListViewport.first(
+      centring: otherColumns.firstIndex { $0 == column } ?? 0, of: otherColumns.count,
+      in: max(visibleDeliveryCount - 1, 0))
+    deliveries =
+      (table.columns.prefix(1)
+      + otherColumns.dropFirst(skipped).prefix(max(visibleDeliveryCount - 1, 0)))
+      .enumerated().map { index, column in
+        let x: Int = entriesStart + entriesWidth + 2 + index * (cellWidth + gap)
+        return (column, x..<x + cellWidth)
+      }
+    (hiddenSequences, hiddenDeliveries) = (
+      count - visibleSequenceCount, recipients - visibleDeliveryCount
+    )
   }
 }

@@ -17,17 +17,17 @@ struct ViewChangeGrid {
   private var scene: Scene { drawing.scene }
   private let table: ViewChangeTable
   private let captions: ViewChangeCaptions
-  private let item: ViewChangeItem?
+  private let selectedItem: ViewChangeItem?
   private let width: Int
   let columns: ViewChangeColumns
 
   init(
     _ drawing: ViewChangeDrawing, _ table: ViewChangeTable, _ captions: ViewChangeCaptions,
-    item: ViewChangeItem?,
+    selectedItem: ViewChangeItem?,
     width: Int
   ) {
-    (self.drawing, self.table, self.captions, self.item, self.width) = (
-      drawing, table, captions, item, width
+    (self.drawing, self.table, self.captions, self.selectedItem, self.width) = (
+      drawing, table, captions, selectedItem, width
     )
     let entries: [ViewChangeTable.Entry] = table.rows.flatMap(\.entries.values).uniqued()
     func entryWidth(isWide: Bool) -> Int {
@@ -40,20 +40,21 @@ struct ViewChangeGrid {
     }
     let names: [String] =
       captions.senderHeading + table.results.indices.map(captions.name) + ["R0 timed out  "]
-    let needs: ViewChangeColumns.Needs = ViewChangeColumns.Needs(
+    let preferredWidths: ViewChangeColumns.PreferredWidths = ViewChangeColumns.PreferredWidths(
       label: (labels + names.map(\.columns)).max() ?? 0,
       base: captions.baseHeading.map(\.columns).max() ?? 0,
       wideEntry: entryWidth(isWide: true), narrowEntry: entryWidth(isWide: false), contents: 26,
       symbol: (table.columns.count > 8 || width < 56) && table.members.count <= 10 ? 2 : 3)
     // Without a selection, scroll to the first sequence number that needs an explanation.
     let sequence: SequenceNumber? =
-      if case .sequence(let n) = item { n } else { captions.disputedSequence }
+      if case .sequence(let n) = selectedItem { n } else { captions.disputedSequence }
     let column: ViewChangeTable.Column? =
-      if case .delivery(_, let column) = item { column } else { nil }
-    columns = ViewChangeColumns(table, needs, width: width, sequence: sequence, column: column)
+      if case .delivery(_, let column) = selectedItem { column } else { nil }
+    columns = ViewChangeColumns(
+      table, preferredWidths, width: width, sequence: sequence, column: column)
   }
 
-  private var heading: Style { Style(.label, .bold) }
+  private var headingStyle: Style { Style(.label, .bold) }
   private var divider: Piece {
     Piece(
       columns: columns.divider..<columns.divider + 1,
@@ -69,23 +70,23 @@ struct ViewChangeGrid {
     var lines: [ViewChangeLine] = (0..<2).map { index in
       ViewChangeLine(
         [
-          Piece(columns: columns.label, spans: [Span(captions.senderHeading[index], heading)]),
+          Piece(columns: columns.label, spans: [Span(captions.senderHeading[index], headingStyle)]),
           divider,
         ]
           + captions.baseHeading.dropFirst(index).prefix(1).map {
-            Piece(columns: columns.base, spans: [Span($0, heading)])
+            Piece(columns: columns.base, spans: [Span($0, headingStyle)])
           })
     }
-    let more: [String] =
+    let hiddenCountSuffixes: [String] =
       columns.hiddenSequences == 0
       ? [""] : [", \(columns.hiddenSequences) more", " +\(columns.hiddenSequences)"]
     let titles: [String] = captions.entryHeading(namesSequences: !columns.isWide).flatMap { title in
-      more.map { title + $0 }
+      hiddenCountSuffixes.map { title + $0 }
     }
     lines[0].pieces.append(
       Piece(
         columns: entryArea,
-        spans: [Span(fitting(entryArea.count - 1, titles + [""]), heading)]))
+        spans: [Span(fitting(entryArea.count - 1, titles + [""]), headingStyle)]))
     for kind in table.columns.map(\.kind).uniqued() {
       let spans: [Range<Int>] = columns.deliveries.filter { $0.column.kind == kind }.map(\.span)
       guard let first = spans.first, let last = spans.last else { continue }
@@ -100,13 +101,13 @@ struct ViewChangeGrid {
           "\(hidden) more", "+\(hidden)",
         ]
       lines[0].pieces.append(
-        Piece(columns: area, spans: [Span(fitting(area.count, titles + [""]), heading)]))
+        Piece(columns: area, spans: [Span(fitting(area.count, titles + [""]), headingStyle)]))
     }
     lines[1].pieces += columns.sequences.map { n, span in
       Piece(
-        columns: span, spans: [Span(columns.isWide ? n.label : "\(n.number)", heading)],
-        target: choosing(.sequence(n)),
-        isSelected: item == .sequence(n))
+        columns: span, spans: [Span(columns.isWide ? n.label : "\(n.number)", headingStyle)],
+        target: clickTarget(.sequence(n)),
+        isSelected: selectedItem == .sequence(n))
     }
     lines[1].pieces += columns.deliveries.map { column, span in
       let id: ReplicaID = column.recipient
@@ -114,12 +115,13 @@ struct ViewChangeGrid {
       let name: String = fitting(
         span.count, (columns.hasWords ? ["to \(id) \(marks)"] : []) + ["\(id)\(marks)", "\(id)"])
       return Piece(
-        columns: span, spans: [Span(name, id == table.primary ? Style(.leader, .bold) : heading)])
+        columns: span,
+        spans: [Span(name, id == table.primary ? Style(.leader, .bold) : headingStyle)])
     }
     return lines
   }
 
-  private func choosing(_ item: ViewChangeItem) -> ClickTarget {
+  private func clickTarget(_ item: ViewChangeItem) -> ClickTarget {
     .item(.onTab(ViewChangeAction.choose(item)))
   }
 
@@ -127,30 +129,32 @@ struct ViewChangeGrid {
   /// instead of entries.
   func line(ofReport row: ViewChangeTable.Row) -> ViewChangeLine {
     let name: String = drawing.rowName(row, in: table)
-    let isDown: Bool = scene.world.isCrashed(row.sender) || scene.world.isFaulty(row.sender)
-    let isSelected: Bool = item == nil && scene.replica == row.sender
+    let isCrashedOrFaulty: Bool =
+      scene.world.isCrashed(row.sender) || scene.world.isFaulty(row.sender)
+    let isSelected: Bool = selectedItem == nil && scene.replica == row.sender
     let style: Style =
-      isDown ? .fault : row.sender == table.primary ? Style(.leader, .bold) : .plain.bold
-    let word: Style =
+      isCrashedOrFaulty ? .fault : row.sender == table.primary ? Style(.leader, .bold) : .plain.bold
+    let statusStyle: Style =
       row.isFalsified ? .fault : row.hasEntries && !row.isUnused ? Style(.viewChange) : .quiet
     let label: [Span] = [
       Span(name, isSelected ? style.reverse : style), " ",
-      Span(captions.word(for: row), word.changed(if: row.step == scene.world.step)),
+      Span(captions.word(for: row), statusStyle.changed(if: row.step == scene.world.step)),
     ]
     var pieces: [Piece] = [
       Piece(columns: columns.label, spans: label, target: .replica(row.sender)), divider,
     ]
     pieces +=
-      row.hasEntries ? entries(of: row) : [Piece(columns: columns.contents, spans: waiting(row))]
+      row.hasEntries ? entries(of: row) : [Piece(columns: columns.contents, spans: timerSpans(row))]
     return ViewChangeLine(pieces + deliveries(of: row))
   }
 
-  private func waiting(_ row: Row) -> [Span] {
-    guard row.status == .notAsked, !table.isAbandoned else { return [] }
-    let room: Int = columns.contents.count - 1
-    let lead: String = room >= 21 ? "times out in " : room >= 14 ? "timer " : ""
-    let bar: Span = scene.timerBar(row.sender, width: min(room - lead.columns, 16))
-    guard bar.text.isEmpty else { return [Span(lead), bar] }
+  private func timerSpans(_ row: Row) -> [Span] {
+    guard row.status == .notStarted, !table.isAbandoned else { return [] }
+    let availableWidth: Int = columns.contents.count - 1
+    let prefix: String =
+      availableWidth >= 21 ? "times out in " : availableWidth >= 14 ? "timer " : ""
+    let bar: Span = scene.timerBar(row.sender, width: min(availableWidth - prefix.columns, 16))
+    guard bar.text.isEmpty else { return [Span(prefix), bar] }
     let (terms, status): (Terminology, ViewStatus?) = (
       scene.formatter.terms, scene.world.viewStatus(of: row.sender)
     )
@@ -160,11 +164,11 @@ struct ViewChangeGrid {
       } else {
         scene.world.leads(row.sender) ? ["\(terms.primary), timer off"] : []
       }
-    return [Span(fitting(room, role + ["timer off"]), .quiet)]
+    return [Span(fitting(availableWidth, role + ["timer off"]), .quiet)]
   }
 
   private func entries(of row: Row) -> [Piece] {
-    let base: String = row.checkpoint.map { "\($0.number)" } ?? row.lastNormal?.name ?? ""
+    let base: String = row.checkpoint.map { "\($0.number)" } ?? row.lastNormalView?.name ?? ""
     let pieces: [Piece] = columns.sequences.map { n, span in
       let spans: [Span] =
         row.entries[n].map { drawing.spans(of: $0, isWide: columns.isWide) } ?? [
@@ -172,9 +176,9 @@ struct ViewChangeGrid {
         ]
       return Piece(
         columns: span, spans: row.isUnused ? [Span(spans.text, .quiet)] : spans,
-        target: choosing(.sequence(n)))
+        target: clickTarget(.sequence(n)))
     }
-    let nothing: [Piece] =
+    let placeholder: [Piece] =
       table.sequences.isEmpty
       ? [
         Piece(
@@ -182,18 +186,18 @@ struct ViewChangeGrid {
           spans: [Span(fitting(entryArea.count, ["nothing", ""]), .quiet)])
       ] : []
     return [Piece(columns: columns.base, spans: [Span(base, row.isUnused ? .quiet : .plain)])]
-      + pieces + nothing
+      + pieces + placeholder
   }
 
   private func deliveries(of row: Row) -> [Piece] {
     columns.deliveries.compactMap { column, span in
       guard let delivery = row.deliveries[column] else { return nil }
       let (word, mark): (String, DeliveryStatus.Category) = (
-        captions.word(for: delivery), delivery.record.fate.mark
+        captions.word(for: delivery), delivery.record.status.category
       )
       guard !word.isEmpty else { return nil }
       let symbol: String = drawing.symbol(of: delivery)
-      let isOwn: Bool = delivery.record.fate == .own
+      let isOwn: Bool = delivery.record.status == .own
       let texts: [String] =
         isOwn ? [word, "-"] : (mark.isPending ? [] : ["\(word) \(symbol)"]) + [word, symbol]
       let style: Style =
@@ -201,8 +205,8 @@ struct ViewChangeGrid {
         ? .quiet
         : delivery.needsAcknowledgement
           ? Style(.notice)
-          : mark == .counts ? .done : mark.isPending || mark == .kept ? .plain.bold : .fault
-      let own: ViewChangeItem = .delivery(row.id, column)
+          : mark == .counted ? .done : mark.isPending || mark == .kept ? .plain.bold : .fault
+      let deliveryItem: ViewChangeItem = .delivery(row.id, column)
       return Piece(
         columns: span,
         spans: [
@@ -210,18 +214,20 @@ struct ViewChangeGrid {
             columns.hasWords ? fitting(span.count, texts) : texts[texts.count - 1],
             style.changed(if: delivery.record.step == scene.world.step && !isOwn))
         ],
-        target: row.hasCopy(in: column) ? choosing(own) : nil, isSelected: item == own,
-        copy: delivery.record.id)
+        target: row.hasCopy(in: column) ? clickTarget(deliveryItem) : nil,
+        isSelected: selectedItem == deliveryItem,
+        messageID: delivery.record.id)
     }
   }
 
   /// Returns the separator below the replicas' rows, showing `remark` and each recipient's count of
   /// view-change messages.
-  func rule(remark: String) -> ViewChangeLine {
+  func separator(remark: String) -> ViewChangeLine {
     let lines: LineGlyphs = scene.glyphs.light
     let text: String = remark.isEmpty ? "" : Screens.text(lines.horizontal) + " \(remark) "
     let counts: [Piece] = columns.deliveries.compactMap { column, span in
-      guard column.kind == table.columns[0].kind, let votes = table.held[column.recipient] else {
+      guard column.kind == table.columns[0].kind, let votes = table.voteCounts[column.recipient]
+      else {
         return nil
       }
       let count: String = "\(votes.have)/\(votes.need)"
@@ -233,14 +239,14 @@ struct ViewChangeGrid {
             Style(.viewChange))
         ])
     }
-    let room: Int = columns.divider - text.columns
+    let availableWidth: Int = columns.divider - text.columns
     let label: String =
       counts.isEmpty
-      ? "" : fitting(room - 1, [" \(table.columns[0].kind.plural) held ", " held ", ""])
-    let rule: String = String(
-      repeating: Screens.text(lines.horizontal), count: max(room - label.columns, 0))
+      ? "" : fitting(availableWidth - 1, [" \(table.columns[0].kind.plural) held ", " held ", ""])
+    let horizontalLine: String = String(
+      repeating: Screens.text(lines.horizontal), count: max(availableWidth - label.columns, 0))
     let spans: [Span] = [
-      Span(text, .label), Span(rule, Style(.frame)), Span(label, .label),
+      Span(text, .label), Span(horizontalLine, Style(.frame)), Span(label, .label),
       Span(Screens.text(lines.teeLeft), Style(.frame)),
     ]
     return ViewChangeLine([Piece(columns: 0..<columns.divider + 1, spans: spans)] + counts)
@@ -255,21 +261,23 @@ struct ViewChangeGrid {
     let area: Range<Int> = columns.divider + 2..<max(width, columns.divider + 2)
     let unsent: String = fitting(
       area.count, (table.isAbandoned ? [] : ["not sent yet"]) + ["not sent"])
-    let absence: [Piece] =
+    let notSentPieces: [Piece] =
       row.status == .sent || columns.deliveries.isEmpty || !row.deliveries.isEmpty
       ? [] : [Piece(columns: area, spans: [Span(unsent, .quiet)])]
     return ViewChangeLine(
-      [label, divider] + (row.hasEntries ? entries(of: row) : []) + deliveries(of: row) + absence)
+      [label, divider] + (row.hasEntries ? entries(of: row) : []) + deliveries(of: row)
+        + notSentPieces)
   }
 
   /// The footer line, with the paper's min-s and max-s marks and the timers of the replicas that
   /// have moved to this view.
-  var foot: ViewChangeLine {
+  var footer: ViewChangeLine {
     var pieces: [Piece] = [
       Piece(columns: columns.label, spans: [Span(captions.word(for: table.results[0]), .quiet)]),
       divider,
     ]
-    if let derivation = table.derivations.first, derivation.isDecided, !derivation.members.isEmpty,
+    if let derivation = table.derivations.first, derivation.isDecided,
+      !derivation.viewChanges.isEmpty,
       derivation.decision == nil
     {
       pieces.append(Piece(columns: columns.base, spans: [Span("min-s", .quiet)]))
@@ -301,11 +309,11 @@ struct ViewChangeGrid {
 
   /// The legend for the table's symbols; nil if the table uses none.
   var legend: [Span]? {
-    let shown: [ViewChangeTable.Delivery] = table.rows.flatMap { row in
+    let visibleDeliveries: [ViewChangeTable.Delivery] = table.rows.flatMap { row in
       columns.deliveries.compactMap { row.deliveries[$0.column] }
     }
-    var meanings: [String] = shown.filter {
-      !columns.hasWords && $0.record.fate != .own && $0.record.fate != .unsent
+    var meanings: [String] = visibleDeliveries.filter {
+      !columns.hasWords && $0.record.status != .own && $0.record.status != .unsent
     }.map {
       "\(drawing.symbol(of: $0)) \(captions.word(for: $0))"
     }.uniqued()
@@ -341,12 +349,12 @@ extension ViewChangeDrawing {
   }
 
   fileprivate func symbol(of delivery: ViewChangeTable.Delivery) -> String {
-    text(scene.glyph(of: delivery.needsAcknowledgement ? .kept : delivery.record.fate.mark))
+    text(scene.glyph(of: delivery.needsAcknowledgement ? .kept : delivery.record.status.category))
   }
 
   fileprivate func spans(of entry: ViewChangeTable.Entry, isWide: Bool) -> [Span] {
     func name(_ digest: Digest) -> Span {
-      Span(scene.letter(digest), Style(scene.role(of: digest), .bold))
+      Span(scene.requestLabel(digest), Style(scene.role(of: digest), .bold))
     }
     let gap: String = isWide ? " " : ""
     return switch entry {
@@ -356,14 +364,14 @@ extension ViewChangeDrawing {
     case .reported(let digest, let view):
       [name(digest)] + (view.map { [Span("\(gap)(\($0.name))")] } ?? [])
     case .prePrepared(let digest):
-      [Span(scene.letter(digest), Style(scene.role(of: digest))), Span("\(gap)(Q)", .quiet)]
+      [Span(scene.requestLabel(digest), Style(scene.role(of: digest))), Span("\(gap)(Q)", .quiet)]
     case .proposed(let digest):
       [
         digest == Batch.null.digest
-          ? Span(scene.letter(digest), .plain.bold) : scene.badge(digest, padded: false)
+          ? Span(scene.requestLabel(digest), .plain.bold) : scene.badge(digest, padded: false)
       ]
     case .wrong(let digest):
-      [Span((digest.map(scene.letter) ?? "none") + gap + text(glyphs.refused), .fault)]
+      [Span((digest.map(scene.requestLabel) ?? "none") + gap + text(glyphs.refused), .fault)]
     case .undecided: [Span("?", Style(.notice, .bold))]
     }
   }

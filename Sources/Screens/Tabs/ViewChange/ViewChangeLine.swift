@@ -8,7 +8,7 @@ struct ViewChangeLine {
     var target: ClickTarget?
     var isSelected: Bool = false
     /// The ID of the message whose delivery this piece shows.
-    var copy: Int?
+    var messageID: Int?
   }
 
   var pieces: [Piece] = []

@@ -23,7 +23,7 @@ extension ViewChangeTable {
 
 extension ViewChangeTable.Row {
   func hasCopy(in column: ViewChangeTable.Column) -> Bool {
-    deliveries[column].map { ![.unsent, .own].contains($0.record.fate) } ?? false
+    deliveries[column].map { ![.unsent, .own].contains($0.record.status) } ?? false
   }
 }
 
@@ -57,10 +57,10 @@ extension ViewChangeTab {
   /// them.
   func table(in scene: Scene) -> ViewChangeTable {
     let table: ViewChangeTable = ViewChangeTable(
-      of: view, memory.past(of: scene.history), in: scene.world)
-    let isAsked: Bool =
+      of: view, viewChangeEvents.past(of: scene.history), in: scene.world)
+    let isQuestionOpen: Bool =
       scene.activeQuestion.map { !$0.isRevealed && $0.question.kind == .proposals } ?? false
-    return isAsked ? table.withoutResults : table
+    return isQuestionOpen ? table.withoutResults : table
   }
 
   /// The selected item, if the table still has it.
@@ -84,14 +84,14 @@ extension ViewChangeTab {
           ? "this view change has no message to select"
           : "no view change has started; press f to expire a timer and start one")
     }
-    guard let here = selectedItem(in: table).flatMap(items.firstIndex) else {
+    guard let currentIndex = selectedItem(in: table).flatMap(items.firstIndex) else {
       return choose(
         distance > 0
           ? firstPendingDelivery(in: table, at: context.cursor.replica) ?? items[0] : items.last,
         in: table)
     }
     if items.count == 1 { context.refuse("there is nothing else to select") }
-    choose(items[(here + distance + items.count) % items.count], in: table)
+    choose(items[(currentIndex + distance + items.count) % items.count], in: table)
   }
 
   /// Returns a delivery still in flight, preferring a NEW-VIEW to a VIEW-CHANGE.
@@ -104,14 +104,16 @@ extension ViewChangeTab {
       -> ViewChangeItem?
     {
       for column in columns {
-        if let row = rows.first(where: { $0.deliveries[column]?.record.fate.isPending == true }) {
+        if let row = rows.first(where: { $0.deliveries[column]?.record.status.isPending == true }) {
           return .delivery(row.id, column)
         }
       }
       return nil
     }
-    let own: [ViewChangeTable.Column] = table.columns.filter { $0.recipient == replica }
-    return pending(table.results, own) ?? pending(table.results, table.columns)
+    let columnsToReplica: [ViewChangeTable.Column] = table.columns.filter {
+      $0.recipient == replica
+    }
+    return pending(table.results, columnsToReplica) ?? pending(table.results, table.columns)
       ?? pending(table.reports.filter { $0.sender == replica }, table.columns)
       ?? pending(table.reports, table.columns)
   }
@@ -126,30 +128,34 @@ extension ViewChangeTab {
     let row: ViewChangeTable.Row? =
       table.rows.first { $0.id == rowID }
       ?? table.rows.last { row in table.columns.contains(where: row.hasCopy) }
-    let line: [ViewChangeItem] =
+    let rowItems: [ViewChangeItem] =
       table.sequences.map(ViewChangeItem.sequence)
       + (row.map { row in table.columns.filter(row.hasCopy).map { .delivery(row.id, $0) } } ?? [])
-    if line.count == 1 { context.refuse("this row has no other column to select") }
-    choose(line[((line.firstIndex(of: item) ?? 0) + distance + line.count) % line.count], in: table)
+    if rowItems.count == 1 { context.refuse("this row has no other column to select") }
+    choose(
+      rowItems[((rowItems.firstIndex(of: item) ?? 0) + distance + rowItems.count) % rowItems.count],
+      in: table)
   }
 
   fileprivate mutating func showNextView(
     after table: ViewChangeTable, _ context: inout ActionContext
   ) {
-    guard table.views.count > 1, let here = table.views.firstIndex(of: table.view) else {
+    guard table.views.count > 1, let currentIndex = table.views.firstIndex(of: table.view) else {
       return context.refuse(
         table.hasBegun
           ? "the change to view \(table.view.name) is the only view change so far"
           : "no view change has started yet")
     }
-    show(table.views[(here + 1) % table.views.count], in: context.scene)
+    show(table.views[(currentIndex + 1) % table.views.count], in: context.scene)
   }
 
   /// Shows the change to `view`; choosing the latest one makes the tab follow new view changes
   /// again.
   fileprivate mutating func show(_ view: View, in scene: Scene) {
-    let latest: View = ViewChangeTable(of: nil, memory.past(of: scene.history), in: scene.world)
-      .view
+    let latest: View = ViewChangeTable(
+      of: nil, viewChangeEvents.past(of: scene.history), in: scene.world
+    )
+    .view
     self.view = view == latest ? nil : view
   }
 

@@ -21,25 +21,26 @@ struct ViewChangeDrawing: Drawing {
     let (panel, rest): (Region, Region) = region.split(
       left: display.isBig && region.columns >= 76 ? scene.viewPanelWidths(table.view)[0] : 0)
     let pieces: [(piece: ViewChangeLine.Piece, region: Region)] = viewChangePieces(table, in: rest)
-    let page: ScreenPart = ScreenPart(
+    let tablePart: ScreenPart = ScreenPart(
       "page", rest,
       click: { position in pieces.last { $0.region.contains(position) }?.piece.target }
     ) { buffer in
-      for (piece, place) in pieces { scene.put(&buffer, [piece.spans], in: place) }
-      for (piece, place) in pieces where piece.isSelected {
+      for (piece, pieceRegion) in pieces { scene.put(&buffer, [piece.spans], in: pieceRegion) }
+      for (piece, pieceRegion) in pieces where piece.isSelected {
         let marked: Region = Region(
-          x: place.x - 1, y: place.y, columns: min(piece.spans.columns, place.columns) + 2, rows: 1)
+          x: pieceRegion.x - 1, y: pieceRegion.y,
+          columns: min(piece.spans.columns, pieceRegion.columns) + 2, rows: 1)
         buffer[marked.x, marked.y] = Cell("[", Style(.focus))
         buffer[marked.endX - 1, marked.y] = Cell("]", Style(.focus))
         buffer.restyle(marked) { $0.reverse }
       }
     }
-    return (panel.isEmpty ? [] : [scene.viewPanel(table.view, panel)]) + [page]
+    return (panel.isEmpty ? [] : [scene.viewPanel(table.view, panel)]) + [tablePart]
   }
 
   /// Returns the region that shows the delivery of a message copy; nil if it is not visible.
-  func viewChangePlace(ofCopy id: Int, _ region: Region) -> Region? {
-    viewChangePieces(tab.table(in: scene), in: region).first { $0.piece.copy == id }?
+  func deliveryRegion(ofCopy id: Int, _ region: Region) -> Region? {
+    viewChangePieces(tab.table(in: scene), in: region).first { $0.piece.messageID == id }?
       .region
   }
 
@@ -49,10 +50,10 @@ struct ViewChangeDrawing: Drawing {
     let area: Region = region.inset(horizontally: 1)
     return viewChangeLines(table, area.size).prefix(area.rows).enumerated().flatMap { row, line in
       line.pieces.map { piece in
-        let place: Region = Region(
+        let pieceRegion: Region = Region(
           x: area.x + piece.columns.lowerBound, y: area.y + row, columns: piece.columns.count,
           rows: 1)
-        return (piece, place.intersection(area))
+        return (piece, pieceRegion.intersection(area))
       }
     }.filter { !$0.region.isEmpty }
   }
@@ -64,39 +65,43 @@ struct ViewChangeDrawing: Drawing {
       captions(of: table), tab.selectedItem(in: table)
     )
     let grid: ViewChangeGrid = ViewChangeGrid(
-      self, table, captions, item: item, width: size.columns)
-    var free: Int = size.rows
-    func take(_ lines: [ViewChangeLine]) -> [ViewChangeLine] {
-      guard lines.count <= free else { return [] }
-      free -= lines.count
+      self, table, captions, selectedItem: item, width: size.columns)
+    var freeRows: Int = size.rows
+    func allocate(_ lines: [ViewChangeLine]) -> [ViewChangeLine] {
+      guard lines.count <= freeRows else { return [] }
+      freeRows -= lines.count
       return lines
     }
-    func take(text spans: [Span]?) -> [ViewChangeLine] {
-      take(spans.map { [ViewChangeLine(text: $0, width: size.columns)] } ?? [])
+    func allocate(text spans: [Span]?) -> [ViewChangeLine] {
+      allocate(spans.map { [ViewChangeLine(text: $0, width: size.columns)] } ?? [])
     }
-    let results: [ViewChangeLine] = take(table.results.indices.prefix(3).map(grid.line(ofResult:)))
-    var reportCount: Int = min(table.reports.count, 4, max(free - 2, 1))
-    free -= reportCount + 2
-    let heading: [ViewChangeLine] = take([grid.headings[0]]) + [grid.headings[1]]
-    let stages: [ViewChangeLine] = take(text: stageLine(table, captions, width: size.columns))
-    let foot: [ViewChangeLine] = take([grid.foot])
+    let results: [ViewChangeLine] = allocate(
+      table.results.indices.prefix(3).map(grid.line(ofResult:)))
+    var reportCount: Int = min(table.reports.count, 4, max(freeRows - 2, 1))
+    freeRows -= reportCount + 2
+    let heading: [ViewChangeLine] = allocate([grid.headings[0]]) + [grid.headings[1]]
+    let stages: [ViewChangeLine] = allocate(text: stageLine(table, captions, width: size.columns))
+    let footer: [ViewChangeLine] = allocate([grid.footer])
     // If the selected replica is highlighted in the table, its caption has lower priority than the
     // notes.
-    let isInRow: Bool = item == nil && table.reports.contains { $0.sender == scene.replica }
+    let isSelectedReplicaInTable: Bool =
+      item == nil && table.reports.contains { $0.sender == scene.replica }
     var caption: [ViewChangeLine] =
-      isInRow ? [] : take(text: selectionCaption(table, width: size.columns))
-    let title: [ViewChangeLine] = take([titleLine(table, captions, width: size.columns)])
-    let legend: [ViewChangeLine] = take(text: grid.legend)
-    let more: Int = min(table.reports.count - reportCount, max(free - 2, 0))
-    (reportCount, free) = (reportCount + more, free - more)
+      isSelectedReplicaInTable ? [] : allocate(text: selectionCaption(table, width: size.columns))
+    let title: [ViewChangeLine] = allocate([titleLine(table, captions, width: size.columns)])
+    let legend: [ViewChangeLine] = allocate(text: grid.legend)
+    let extraReportCount: Int = min(table.reports.count - reportCount, max(freeRows - 2, 0))
+    (reportCount, freeRows) = (reportCount + extraReportCount, freeRows - extraReportCount)
     let selected: SequenceNumber? = if case .sequence(let n) = item { n } else { nil }
     var notes: NoteLayout = NoteLayout(captions.notes(selecting: selected), width: size.columns)
-    notes.fill(upTo: .rejection, rows: &free)
-    if isInRow { caption = take(text: selectionCaption(table, width: size.columns)) }
-    let gapBelow: [ViewChangeLine] = take([ViewChangeLine()])
-    if !display.isBig { notes.fill(upTo: .background, rows: &free) }
-    let gapAbove: [ViewChangeLine] = take([ViewChangeLine()])
-    if !display.isBig, size.rows >= 24 { notes.fill(upTo: .detail, rows: &free) }
+    notes.fill(upTo: .rejection, rows: &freeRows)
+    if isSelectedReplicaInTable {
+      caption = allocate(text: selectionCaption(table, width: size.columns))
+    }
+    let gapBelow: [ViewChangeLine] = allocate([ViewChangeLine()])
+    if !display.isBig { notes.fill(upTo: .background, rows: &freeRows) }
+    let gapAbove: [ViewChangeLine] = allocate([ViewChangeLine()])
+    if !display.isBig, size.rows >= 24 { notes.fill(upTo: .detail, rows: &freeRows) }
     let first: Int = ListViewport.first(
       centring: selectedReport(in: table, item), of: table.reports.count, in: reportCount)
     let hidden: [(Int, Unicode.Scalar)] = [
@@ -107,8 +112,8 @@ struct ViewChangeDrawing: Drawing {
     let reports: [ViewChangeLine] = table.reports[first..<first + reportCount].map(
       grid.line(ofReport:))
     let body: [ViewChangeLine] =
-      heading + reports + [grid.rule(remark: remark)] + results + foot + legend
-    let padding: [ViewChangeLine] = Array(repeating: ViewChangeLine(), count: max(free, 0))
+      heading + reports + [grid.separator(remark: remark)] + results + footer + legend
+    let padding: [ViewChangeLine] = Array(repeating: ViewChangeLine(), count: max(freeRows, 0))
     return [title, stages, gapAbove, body, gapBelow, notes.lines, padding, caption].flatMap(\.self)
   }
 
@@ -162,9 +167,9 @@ struct ViewChangeDrawing: Drawing {
   private func stageLine(_ table: ViewChangeTable, _ captions: ViewChangeCaptions, width: Int)
     -> [Span]
   {
-    func line(_ names: [String], gap: String, numbers: Bool) -> [Span] {
+    func line(_ names: [String], gap: String, isNumbered: Bool) -> [Span] {
       let stages: [[Span]] = names.enumerated().map { index, name in
-        let text: String = numbers ? "\(index + 1) \(name)" : name
+        let text: String = isNumbered ? "\(index + 1) \(name)" : name
         if index < table.completeStages {
           return [Span("\(text) \(Screens.text(glyphs.done))", .done)]
         }
@@ -177,14 +182,14 @@ struct ViewChangeDrawing: Drawing {
       }
       return Array(stages.joined(separator: [Span(gap)]))
     }
-    let all: [[Span]] = captions.stages.flatMap { names in
-      ["    ", "   ", "  "].map { line(names, gap: $0, numbers: true) }
+    let numberedLines: [[Span]] = captions.stages.flatMap { names in
+      ["    ", "   ", "  "].map { line(names, gap: $0, isNumbered: true) }
     }
     return fitting(
       width,
-      all
+      numberedLines
         + ["  ", " "].map {
-          line(captions.stages[captions.stages.count - 1], gap: $0, numbers: false)
+          line(captions.stages[captions.stages.count - 1], gap: $0, isNumbered: false)
         })
   }
 
@@ -199,8 +204,8 @@ struct ViewChangeDrawing: Drawing {
       if !world.isCrashed(id) { hints.append((.fire, "time out now")) }
     }
     hints.append((.actions, "actions and details"))
-    let number: String = selection.copies.first?.id.map { " (#\($0))" } ?? ""
-    let name: [Span] = [Span("Selected: ", .label), Span(selection.name + number + "   ")]
+    let idSuffix: String = selection.copies.first?.id.map { " (#\($0))" } ?? ""
+    let name: [Span] = [Span("Selected: ", .label), Span(selection.name + idSuffix + "   ")]
     return fitting(
       width,
       (0...hints.count).reversed().map { name + scene.keyHints(hints.prefix($0)) } + [[name[1]]])
@@ -211,34 +216,36 @@ struct ViewChangeDrawing: Drawing {
 private struct NoteLayout {
   private let notes: [ViewChangeNote]
   private let width: Int
-  private var chosen: [Int: [[Span]]] = [:]
+  private var linesByNoteIndex: [Int: [[Span]]] = [:]
 
   init(_ notes: [ViewChangeNote], width: Int) { (self.notes, self.width) = (notes, width) }
 
   var lines: [ViewChangeLine] {
-    chosen.sorted { $0.key < $1.key }.flatMap(\.value).map {
+    linesByNoteIndex.sorted { $0.key < $1.key }.flatMap(\.value).map {
       ViewChangeLine(text: $0, width: width)
     }
   }
 
   /// Adds notes in their shortest wording, then uses any remaining rows to expand the important
   /// ones.
-  mutating func fill(upTo least: ViewChangeNote.Importance, rows: inout Int) {
-    let order: [Int] = notes.indices.filter { chosen[$0] == nil && notes[$0].importance <= least }
-      .sorted { (notes[$0].importance, $0) < (notes[$1].importance, $1) }
+  mutating func fill(upTo lowestImportance: ViewChangeNote.Importance, rows: inout Int) {
+    let order: [Int] = notes.indices.filter {
+      linesByNoteIndex[$0] == nil && notes[$0].importance <= lowestImportance
+    }
+    .sorted { (notes[$0].importance, $0) < (notes[$1].importance, $1) }
     for index in order where rows > 0 {
       let wordings: [[[Span]]] = notes[index].texts.map { wrapped($0, notes[index].importance) }
       guard let shortest = wordings.min(by: { $0.count < $1.count }), shortest.count <= rows else {
         continue
       }
-      chosen[index] = shortest
+      linesByNoteIndex[index] = shortest
       rows -= shortest.count
     }
     for index in order where notes[index].importance <= .choice {
-      guard let old = chosen[index] else { continue }
+      guard let old = linesByNoteIndex[index] else { continue }
       let longest: [[Span]] = wrapped(notes[index].texts[0], notes[index].importance)
       guard longest.count - old.count <= rows else { continue }
-      chosen[index] = longest
+      linesByNoteIndex[index] = longest
       rows -= longest.count - old.count
     }
   }

@@ -13,7 +13,7 @@ struct ViewChangeTab: TabDefinition {
   /// The view whose table `item` was selected in.
   var viewOfItem: View?
   /// The events of all view changes on the current branch.
-  var memory: EventArchive = EventArchive(of: .viewChanges)
+  var viewChangeEvents: EventArchive = EventArchive(of: .viewChanges)
 
   static let title: String = "View change"
   static let purpose: String = "timers, VIEW-CHANGE messages, and what the new primary re-proposes"
@@ -68,17 +68,17 @@ struct ViewChangeTab: TabDefinition {
   }
 
   func parts(_ scene: Scene, _ bodyLayout: BodyLayout) -> [ScreenPart] {
-    ViewChangeDrawing(scene: scene, tab: self).parts(bodyLayout.above)
+    ViewChangeDrawing(scene: scene, tab: self).parts(bodyLayout.tabArea)
   }
 
-  func region(ofCopy id: Int, in page: Region, _ scene: Scene) -> Region? {
-    ViewChangeDrawing(scene: scene, tab: self).viewChangePlace(ofCopy: id, page)
+  func region(ofCopy id: Int, in tabRegion: Region, _ scene: Scene) -> Region? {
+    ViewChangeDrawing(scene: scene, tab: self).deliveryRegion(ofCopy: id, tabRegion)
   }
 
   mutating func refresh(_ context: inout ActionContext) {
     guard context.scene.tab == .viewChange else { return }
-    memory.follow(context.history, atMost: Lookups.partsAtOnce)
-    context.scanned = memory.known(of: context.history)
+    viewChangeEvents.follow(context.history, atMost: Lookups.chunksPerInput)
+    context.scannedStep = viewChangeEvents.lastVisitedStep(of: context.history)
     if item != nil {
       item = selectedItem(in: table(in: context.scene))
     }
@@ -86,31 +86,32 @@ struct ViewChangeTab: TabDefinition {
 
   static let queries: [TabQuery] = [
     query(
-      "view-change", as: "view-change [1]", ofPBFT: true,
+      "view-change", as: "view-change [1]", requiresPBFT: true,
       "show the VIEW-CHANGEs for a view, what each replica waits for, and the NEW-VIEW"
     ) { tab, context, words in tab.viewChangeLines(for: words, in: context.scene) }
   ]
 
   /// The View change tab's content for one view, as plain lines.
   mutating func viewChangeLines(for words: [String], in scene: Scene) -> [String]? {
-    let number: Int? = words.firstNumber
+    let viewNumber: Int? = words.firstNumber
     guard
-      words.isEmpty || number.map({ (0...TabQuery.most).contains($0) }) == true
+      words.isEmpty || viewNumber.map({ (0...TabQuery.maxNumericArgument).contains($0) }) == true
         || !scene.world.supports(.certificates)
     else {
       return nil
     }
     self = ViewChangeTab()
-    memory.follow(scene.history)
-    view = number.flatMap {
-      scene.world.settings.protocol.hasBallots || !(0...TabQuery.most).contains($0) ? nil : View($0)
+    viewChangeEvents.follow(scene.history)
+    view = viewNumber.flatMap {
+      scene.world.settings.protocol.hasBallots || !(0...TabQuery.maxNumericArgument).contains($0)
+        ? nil : View($0)
     }
     let table: ViewChangeTable = table(in: scene)
     if let view, !table.views.contains(view) {
-      let known: String = table.views.map(\.name).joined(separator: ", ")
+      let requestedViews: String = table.views.map(\.name).joined(separator: ", ")
       return [
         "no replica has requested view \(view.name)"
-          + (known.isEmpty ? "" : "; views requested so far: \(known)")
+          + (requestedViews.isEmpty ? "" : "; views requested so far: \(requestedViews)")
       ]
     }
     let pending: [String] = scene.inFlight.filter { envelope in

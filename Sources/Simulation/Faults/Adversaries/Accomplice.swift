@@ -22,13 +22,13 @@ struct Accomplice: Adversary {
     return []
   }
 
-  mutating func ownMessages(of replica: Replica, at now: Instant) -> [AddressedMessage] {
+  mutating func unpromptedMessages(of replica: Replica, at now: Instant) -> [AddressedMessage] {
     guard let proposals, !hasVoted else { return [] }
     hasVoted = true
     return proposals.prepares(from: replica) + proposals.commits(from: replica)
   }
 
-  func combineMemory(into fingerprint: inout Fingerprint) {
+  func combineState(into fingerprint: inout Fingerprint) {
     fingerprint.combine(hasVoted)
     guard let proposals else { return }
     fingerprint.combine(proposals.view, proposals.sequence, proposals.digests)

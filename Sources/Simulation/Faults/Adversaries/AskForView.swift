@@ -5,14 +5,14 @@ internal import PBFT
 /// resend period.
 struct AskForView: Adversary {
   let view: View
-  private var last: Instant?
+  private var lastSentAt: Instant?
 
   init(view: View) { self.view = view }
 
-  mutating func ownMessages(of replica: Replica, at now: Instant) -> [AddressedMessage] {
+  mutating func unpromptedMessages(of replica: Replica, at now: Instant) -> [AddressedMessage] {
     guard view > replica.view else { return [] }
-    if let last, now < last + replica.settings.resendPeriod { return [] }
-    last = now
+    if let lastSentAt, now < lastSentAt + replica.settings.resendPeriod { return [] }
+    lastSentAt = now
     let message = Message.viewChange(
       replica.settings.usesMACs
         ? ViewChange(view: view, claims: replica.claims, replica: replica.id, by: replica.signer)
@@ -22,16 +22,19 @@ struct AskForView: Adversary {
     return replica.otherMembers.map { (message, .replica($0)) }
   }
 
-  func combineMemory(into fingerprint: inout Fingerprint) { fingerprint.combine(last) }
+  func combineState(into fingerprint: inout Fingerprint) { fingerprint.combine(lastSentAt) }
 
-  mutating func ownMessages(of nodeContext: FaultyNodeContext, at now: Instant)
+  mutating func unpromptedMessages(of nodeContext: FaultyNodeContext, at now: Instant)
     -> [AddressedMessage]
   {
-    let (call, wanted): (CrashTolerantMessage.Content, View) = nodeContext.messages.viewChange(
-      to: view, by: nodeContext.id, executed: nodeContext.node.executed)
-    guard wanted > nodeContext.view else { return [] }
-    if let last, now < last + nodeContext.settings.resendPeriod { return [] }
-    last = now
-    return nodeContext.others.map { (nodeContext.makeMessage(call, in: wanted), .replica($0)) }
+    let (content, targetView): (CrashTolerantMessage.Content, View) = nodeContext.messageBuilder
+      .viewChange(
+        to: view, by: nodeContext.id, executed: nodeContext.node.executed)
+    guard targetView > nodeContext.view else { return [] }
+    if let lastSentAt, now < lastSentAt + nodeContext.settings.resendPeriod { return [] }
+    lastSentAt = now
+    return nodeContext.otherReplicas.map {
+      (nodeContext.makeMessage(content, in: targetView), .replica($0))
+    }
   }
 }

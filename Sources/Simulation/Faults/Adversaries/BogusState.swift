@@ -2,14 +2,14 @@ internal import PBFT
 
 /// An adversary that answers a FETCH for a checkpoint's state with a fabricated state.
 struct BogusState: Adversary {
-  enum Lie: String, Hashable, Sendable, CaseIterable {
+  enum Variant: String, Hashable, Sendable, CaseIterable {
     /// The replica's CHECKPOINTs are correct, so the bogus DATA does not match their digest.
     case data
     /// The replica's CHECKPOINTs carry the bogus state's digest, so the DATA matches them.
     case checkpoint
   }
 
-  let lie: Lie
+  let variant: Variant
 
   /// The fabricated state.
   static let state: Snapshot = {
@@ -22,7 +22,8 @@ struct BogusState: Adversary {
 
   func replacement(for message: Message, from replica: Replica) -> Message? {
     switch message {
-    case .checkpoint(let checkpoint) where checkpoint.replica == replica.id && lie == .checkpoint:
+    case .checkpoint(let checkpoint)
+    where checkpoint.replica == replica.id && variant == .checkpoint:
       return message.altered(.digest(Self.digest, nil), by: replica.signer.matching(message))
     case .data(let data):
       guard case .state = data.item else { return nil }

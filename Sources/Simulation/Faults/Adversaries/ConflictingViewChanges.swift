@@ -7,13 +7,13 @@ internal import PBFT
 struct ConflictingViewChanges: Adversary {
   /// Whether the fault names its recipients, in which case the adversary sees only messages to
   /// them.
-  let isDirected: Bool
+  let hasNamedRecipients: Bool
 
   mutating func outgoing(
     _ message: Message, to recipient: Principal, from replica: Replica, at now: Instant
   ) -> [Outgoing] {
     guard let viewChange = replica.ownViewChange(in: message),
-      isDirected || replica.isInUpperHalf(recipient)
+      hasNamedRecipients || replica.isInUpperHalf(recipient)
     else { return [Outgoing(message)] }
     return [Outgoing(.viewChange(viewChange.withoutProofs(by: replica.signer)))]
   }

@@ -12,14 +12,14 @@ struct Equivocator: Adversary {
 
   let plan: Equivocation
   /// The conflicting proposals; nil until they have been sent.
-  var told: SentProposals?
+  var sentProposals: SentProposals?
   /// The backups that collude with this primary.
   ///
   /// If there are any, the primary splits only the other backups into halves, and always votes.
   var accomplices: [ReplicaID] = []
   /// Whether the primary has sent its COMMITs for the conflicting proposals.
   private var hasVoted: Bool = false
-  private var votes: Bool { plan.votes || !accomplices.isEmpty }
+  private var sendsVotes: Bool { plan.votes || !accomplices.isEmpty }
 
   /// The conflicting proposals that the primary has sent at one sequence number.
   struct SentProposals: Hashable, Sendable {
@@ -66,14 +66,15 @@ struct Equivocator: Adversary {
   private func altered(
     _ message: Message, to recipient: Principal, from replica: Replica
   ) -> Message? {
-    if let told {
-      guard votes else { return nil }
+    if let sentProposals {
+      guard sendsVotes else { return nil }
       switch message {
       case .prePrepare(_, let batch):
         // Do not propose either of the conflicting requests again.
-        let repeated = batch?.requests.contains(where: told.requests.contains) ?? false
+        let repeated = batch?.requests.contains(where: sentProposals.requests.contains) ?? false
         return repeated ? nil : message
-      case .commit(let commit) where commit.view == told.view && commit.sequence == told.sequence:
+      case .commit(let commit)
+      where commit.view == sentProposals.view && commit.sequence == sentProposals.sequence:
         return nil
       default: return message
       }
@@ -91,15 +92,15 @@ struct Equivocator: Adversary {
     }
   }
 
-  mutating func ownMessages(of replica: Replica, at now: Instant) -> [AddressedMessage] {
+  mutating func unpromptedMessages(of replica: Replica, at now: Instant) -> [AddressedMessage] {
     let proposals: [AddressedMessage] = propose(as: replica)
-    guard let told, votes, !hasVoted else { return proposals }
+    guard let sentProposals, sendsVotes, !hasVoted else { return proposals }
     hasVoted = true
-    return proposals + told.commits(from: replica)
+    return proposals + sentProposals.commits(from: replica)
   }
 
   private mutating func propose(as replica: Replica) -> [AddressedMessage] {
-    guard told == nil, replica.isActive, replica.isPrimary,
+    guard sentProposals == nil, replica.isActive, replica.isPrimary,
       let shares = shares(of: replica.waiting.map(\.request), among: replica.otherMembers)
     else { return [] }
     // Use the lowest unexecuted sequence number that the honest replica code assigned to one of the
@@ -120,34 +121,36 @@ struct Equivocator: Adversary {
         messages.append((proposal, .replica(backup)))
       }
     }
-    told = SentProposals(
+    sentProposals = SentProposals(
       view: replica.view, sequence: slot.sequence, digests: digests,
       requests: shares.map(\.request))
     return messages
   }
 
-  func combineMemory(into fingerprint: inout Fingerprint) {
+  func combineState(into fingerprint: inout Fingerprint) {
     if !accomplices.isEmpty { fingerprint.combine(accomplices) }
     if hasVoted, !plan.votes { fingerprint.combine(hasVoted) }
-    fingerprint.combine(told != nil)
-    guard let told else { return }
-    fingerprint.combine(told.view, told.sequence, told.digests, told.requests)
+    fingerprint.combine(sentProposals != nil)
+    guard let sentProposals else { return }
+    fingerprint.combine(
+      sentProposals.view, sentProposals.sequence, sentProposals.digests, sentProposals.requests)
   }
 
   /// Assigns a request to each group of backups; returns nil until all the required requests have
   /// arrived.
-  private func shares(of known: [Request], among others: [ReplicaID]) -> [Share]? {
+  private func shares(of requests: [Request], among others: [ReplicaID]) -> [Share]? {
     if plan.shares.isEmpty {
-      guard known.count >= 2 else { return nil }
+      guard requests.count >= 2 else { return nil }
       let backups: [ReplicaID] = others.filter { !accomplices.contains($0) }
       let half = (backups.count + 1) / 2
       return [
-        (known[0], backups.prefix(half) + accomplices), (known[1], Array(backups.dropFirst(half))),
+        (requests[0], backups.prefix(half) + accomplices),
+        (requests[1], Array(backups.dropFirst(half))),
       ]
     }
     var shares: [Share] = []
     for share in plan.shares {
-      guard let request = known.first(where: { RequestName($0) == share.request }) else {
+      guard let request = requests.first(where: { RequestName($0) == share.request }) else {
         return nil
       }
       shares.append((request, share.replicas))
@@ -166,32 +169,34 @@ extension Equivocator {
     _ message: Message, to recipient: Principal, from nodeContext: FaultyNodeContext
   ) -> [Outgoing] {
     let proposal = nodeContext.proposal(in: message)
-    guard let told else { return proposal == nil ? [Outgoing(message)] : [] }
+    guard let sentProposals else { return proposal == nil ? [Outgoing(message)] : [] }
     guard plan.votes else { return [] }
     // Do not propose either of the conflicting requests again.
-    let isRepeated = proposal?.batch.requests.contains(where: told.requests.contains) ?? false
+    let isRepeated =
+      proposal?.batch.requests.contains(where: sentProposals.requests.contains) ?? false
     return isRepeated ? [] : [Outgoing(message)]
   }
 
-  mutating func ownMessages(of nodeContext: FaultyNodeContext, at now: Instant)
+  mutating func unpromptedMessages(of nodeContext: FaultyNodeContext, at now: Instant)
     -> [AddressedMessage]
   {
-    guard told == nil, nodeContext.leads,
+    guard sentProposals == nil, nodeContext.isLeader,
       let shares = shares(
-        of: nodeContext.open.flatMap(\.batch.requests), among: nodeContext.others),
-      let n = nodeContext.open.first?.sequence
+        of: nodeContext.unexecutedEntries.flatMap(\.batch.requests),
+        among: nodeContext.otherReplicas),
+      let n = nodeContext.unexecutedEntries.first?.sequence
     else { return [] }
     var digests: [Digest?] = Array(repeating: nil, count: nodeContext.settings.machineCount)
-    var letters: [AddressedMessage] = []
+    var messages: [AddressedMessage] = []
     for share in shares {
       let batch = Batch([share.request])
       for replica in share.replicas where replica != nodeContext.id {
         digests[replica.index] = batch.digest
-        letters.append((nodeContext.propose(batch, at: n), .replica(replica)))
+        messages.append((nodeContext.makeProposal(batch, at: n), .replica(replica)))
       }
     }
-    told = SentProposals(
+    sentProposals = SentProposals(
       view: nodeContext.view, sequence: n, digests: digests, requests: shares.map(\.request))
-    return letters
+    return messages
   }
 }

@@ -2,7 +2,7 @@ internal import PBFT
 
 /// Sends a copy of each of its messages in the name of another replica, signed with its own key.
 struct ForgedSender: Adversary {
-  let name: ReplicaID
+  let claimedSender: ReplicaID
 
   mutating func outgoing(
     _ message: Message, to recipient: Principal, from replica: Replica, at now: Instant
@@ -10,7 +10,7 @@ struct ForgedSender: Adversary {
     guard message.author == .replica(replica.id) else { return [Outgoing(message)] }
     return [
       Outgoing(message),
-      Outgoing(message.altered(.sender(name), by: replica.signer.matching(message))),
+      Outgoing(message.altered(.sender(claimedSender), by: replica.signer.matching(message))),
     ]
   }
 
@@ -18,6 +18,8 @@ struct ForgedSender: Adversary {
     _ message: Message, to recipient: Principal, from nodeContext: FaultyNodeContext
   ) -> [Outgoing] {
     guard message.author == .replica(nodeContext.id) else { return [Outgoing(message)] }
-    return [Outgoing(message), Outgoing(message.altered(.sender(name), by: nodeContext.signer))]
+    return [
+      Outgoing(message), Outgoing(message.altered(.sender(claimedSender), by: nodeContext.signer)),
+    ]
   }
 }

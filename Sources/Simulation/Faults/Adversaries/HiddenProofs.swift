@@ -7,10 +7,10 @@ internal import PBFT
 struct HiddenProofs: Adversary {
   func replacement(for message: Message, from replica: Replica) -> Message? {
     guard let viewChange = replica.ownViewChange(in: message) else { return nil }
-    let hiding: ViewChange =
+    let strippedViewChange: ViewChange =
       viewChange.claims.map { viewChange.claiming($0.withoutProgress, by: replica.signer) }
       ?? viewChange.withoutProofs(by: replica.signer)
-    return .viewChange(hiding)
+    return .viewChange(strippedViewChange)
   }
 }
 

@@ -14,25 +14,26 @@ struct InsufficientNewView: Adversary {
   let flaw: Flaw
 
   func replacement(for message: Message, from replica: Replica) -> Message? {
-    guard let old = replica.ownNewView(in: message) else { return nil }
+    guard let original = replica.ownNewView(in: message) else { return nil }
     // With MACs, V can hold more than a quorum.
-    var members: [ViewChange] =
+    var viewChanges: [ViewChange] =
       replica.settings.usesMACs
-      ? Array(old.viewChanges.prefix(replica.settings.needs.newView)) : old.viewChanges
+      ? Array(original.viewChanges.prefix(replica.settings.needs.newView)) : original.viewChanges
     switch flaw {
-    case .few: members.removeLast()
-    case .twice: members[members.count - 1] = members[0]
+    case .few: viewChanges.removeLast()
+    case .twice: viewChanges[viewChanges.count - 1] = viewChanges[0]
     case .other:
-      members = members.map {
-        $0.replica != replica.id ? $0 : $0.altered(.view(old.view.next), by: replica.signer)
+      viewChanges = viewChanges.map {
+        $0.replica != replica.id ? $0 : $0.altered(.view(original.view.next), by: replica.signer)
       }
     }
     // If the flawed V does not determine O, keep the original O.
-    let thin: NewView =
-      replica.newView(old.view, from: members)
+    let flawedNewView: NewView =
+      replica.newView(original.view, from: viewChanges)
       ?? NewView(
-        view: old.view, viewChanges: members, prePrepares: old.prePrepares, replica: replica.id,
+        view: original.view, viewChanges: viewChanges, prePrepares: original.prePrepares,
+        replica: replica.id,
         by: replica.signer)
-    return .newView(thin)
+    return .newView(flawedNewView)
   }
 }

@@ -7,18 +7,18 @@ internal import PBFT
 /// the claim alone goes into *C*.
 struct InventedCheckpoint: Adversary {
   func replacement(for message: Message, from replica: Replica) -> Message? {
-    guard let old = replica.ownViewChange(in: message) else { return nil }
+    guard let original = replica.ownViewChange(in: message) else { return nil }
     let interval = replica.settings.checkpointInterval
     let n = SequenceNumber((replica.lastExecuted.number / interval + 1) * interval)
-    if let claims = old.claims {
-      let lie: Claims = claims.starting(at: n, BogusState.digest)
-      return .viewChange(old.claiming(lie, by: replica.signer))
+    if let claims = original.claims {
+      let falseClaims: Claims = claims.starting(at: n, BogusState.digest)
+      return .viewChange(original.claiming(falseClaims, by: replica.signer))
     }
     let stable = StableProof.invented(
       n, BogusState.digest, from: replica.settings.members.replicas, by: replica.signer)
     return .viewChange(
       ViewChange(
-        view: old.view, stable: stable, prepared: old.prepared.filter { $0.sequence > n },
+        view: original.view, stable: stable, prepared: original.prepared.filter { $0.sequence > n },
         replica: replica.id, by: replica.signer))
   }
 }
@@ -26,10 +26,12 @@ struct InventedCheckpoint: Adversary {
 extension StableProof {
   /// Returns a forged proof with a CHECKPOINT from each claimed sender, all signed with one key.
   static func invented(
-    _ n: SequenceNumber, _ digest: Digest, from names: [ReplicaID], by key: Signer
+    _ n: SequenceNumber, _ digest: Digest, from claimedSenders: [ReplicaID], by key: Signer
   ) -> StableProof {
     StableProof(
       sequence: n, digest: digest,
-      checkpoints: names.map { Checkpoint(sequence: n, digest: digest, replica: $0, by: key) })
+      checkpoints: claimedSenders.map {
+        Checkpoint(sequence: n, digest: digest, replica: $0, by: key)
+      })
   }
 }

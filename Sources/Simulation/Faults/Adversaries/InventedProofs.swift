@@ -6,12 +6,15 @@ internal import PBFT
 /// PRE-PREPARE and the PREPAREs of the proof only with its own key.
 struct InventedProofs: Adversary {
   func replacement(for message: Message, from replica: Replica) -> Message? {
-    guard let old = replica.ownViewChange(in: message), old.view > View(0) else { return nil }
-    let n = old.stable.sequence.next
-    let proven = old.prepared.first { $0.sequence == n }
+    guard let original = replica.ownViewChange(in: message), original.view > View(0) else {
+      return nil
+    }
+    let n = original.stable.sequence.next
+    let genuineProof = original.prepared.first { $0.sequence == n }
     let digest =
-      replica.waiting.map { Batch([$0.request]).digest }.first { $0 != proven?.digest } ?? .bogus
-    let view = View(max(old.view.place - 1, 0), in: old.view.epoch)
+      replica.waiting.map { Batch([$0.request]).digest }.first { $0 != genuineProof?.digest }
+      ?? .bogus
+    let view = View(max(original.view.numberInEpoch - 1, 0), in: original.view.epoch)
     let primary = replica.settings.primary(of: view)
     let backups = replica.settings.members.replicas.filter { $0 != primary }
     let invented = PreparedProof(
@@ -22,8 +25,8 @@ struct InventedProofs: Adversary {
       })
     return .viewChange(
       ViewChange(
-        view: old.view, stable: old.stable,
-        prepared: [invented] + old.prepared.filter { $0.sequence != n }, replica: replica.id,
+        view: original.view, stable: original.stable,
+        prepared: [invented] + original.prepared.filter { $0.sequence != n }, replica: replica.id,
         by: replica.signer))
   }
 }

@@ -5,17 +5,17 @@ internal import PBFT
 struct InventedRequest: Adversary {
   func replacement(for message: Message, from replica: Replica) -> Message? {
     guard let (prePrepare, batch) = replica.ownProposal(in: message),
-      let asked = batch?.requests.first
+      let original = batch?.requests.first
     else { return nil }
     // A faulty replica can sign only with its own key (§2).
     let invented = Request(
-      .put(key: "x", value: "INVENTED"), timestamp: asked.timestamp, client: asked.client,
+      .put(key: "x", value: "INVENTED"), timestamp: original.timestamp, client: original.client,
       by: replica.requestSigner)
     return replica.proposal(Batch([invented]), at: prePrepare.sequence, in: prePrepare.view)
   }
 
   func replacement(for message: Message, from nodeContext: FaultyNodeContext) -> Message? {
     guard let (_, n) = nodeContext.proposal(in: message) else { return nil }
-    return nodeContext.propose(nodeContext.invented, at: n)
+    return nodeContext.makeProposal(nodeContext.forgedBatch, at: n)
   }
 }

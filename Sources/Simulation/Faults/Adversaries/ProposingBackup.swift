@@ -7,22 +7,22 @@ struct ProposingBackup: Adversary {
   private var proposed: [Request] = []
   private var view = View(0)
 
-  mutating func ownMessages(of replica: Replica, at now: Instant) -> [AddressedMessage] {
+  mutating func unpromptedMessages(of replica: Replica, at now: Instant) -> [AddressedMessage] {
     guard replica.isActive, !replica.isPrimary else { return [] }
     if view != replica.view {
       view = replica.view
       proposed = []
     }
-    var letters: [AddressedMessage] = []
+    var messages: [AddressedMessage] = []
     for entry in replica.waiting where !proposed.contains(entry.request) {
       proposed.removeAll { $0.client == entry.request.client }
       proposed.append(entry.request)
       let message = replica.proposal(
         Batch([entry.request]), at: replica.lastExecuted.next, in: replica.view)
-      letters += replica.otherMembers.map { (message, .replica($0)) }
+      messages += replica.otherMembers.map { (message, .replica($0)) }
     }
-    return letters
+    return messages
   }
 
-  func combineMemory(into fingerprint: inout Fingerprint) { fingerprint.combine(view, proposed) }
+  func combineState(into fingerprint: inout Fingerprint) { fingerprint.combine(view, proposed) }
 }

@@ -12,14 +12,15 @@ struct SecondProposal: Adversary {
     guard let (prePrepare, batch) = replica.ownProposal(in: message) else {
       return [Outgoing(message)]
     }
-    let other = replica.otherRequest(than: batch).map { Batch([$0]) } ?? .null
-    guard other.digest != prePrepare.digest else { return [Outgoing(message)] }
+    let conflictingBatch = replica.otherRequest(than: batch).map { Batch([$0]) } ?? .null
+    guard conflictingBatch.digest != prePrepare.digest else { return [Outgoing(message)] }
     // The second proposal should arrive after the first, but while the first is still in the log.
     let pause = Duration(microseconds: replica.settings.resendPeriod.microseconds / 4)
     return [
       Outgoing(message),
       Outgoing(
-        replica.proposal(other, at: prePrepare.sequence, in: prePrepare.view), after: pause),
+        replica.proposal(conflictingBatch, at: prePrepare.sequence, in: prePrepare.view),
+        after: pause),
     ]
   }
 }

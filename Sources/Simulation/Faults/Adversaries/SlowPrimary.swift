@@ -18,11 +18,11 @@ struct SlowPrimary: Adversary {
     _ message: Message, to recipient: Principal, from replica: Replica, at now: Instant
   ) -> [Outgoing] {
     guard let (prePrepare, _) = replica.ownProposal(in: message) else { return [Outgoing(message)] }
-    let known = departures.first {
+    let existingDeparture = departures.first {
       $0.view == prePrepare.view && $0.sequence == prePrepare.sequence
     }
-    let time = known?.time ?? max(now, departures.last?.time ?? now) + pause
-    if known == nil {
+    let time = existingDeparture?.time ?? max(now, departures.last?.time ?? now) + pause
+    if existingDeparture == nil {
       departures.removeAll { $0.sequence <= replica.low || $0.view < replica.view }
       departures.append(
         Departure(view: prePrepare.view, sequence: prePrepare.sequence, time: time))
@@ -31,8 +31,10 @@ struct SlowPrimary: Adversary {
     return [Outgoing(message, after: Duration(microseconds: delay))]
   }
 
-  func combineMemory(into fingerprint: inout Fingerprint) {
+  func combineState(into fingerprint: inout Fingerprint) {
     fingerprint.combine(departures.count)
-    for one in departures { fingerprint.combine(one.view, one.sequence, one.time) }
+    for departure in departures {
+      fingerprint.combine(departure.view, departure.sequence, departure.time)
+    }
   }
 }

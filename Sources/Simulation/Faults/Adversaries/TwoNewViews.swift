@@ -7,37 +7,38 @@ internal import PBFT
 struct TwoNewViews: Adversary {
   /// Whether the fault names its recipients, in which case the adversary sees only messages to
   /// them.
-  let isDirected: Bool
+  let hasNamedRecipients: Bool
 
   mutating func outgoing(
     _ message: Message, to recipient: Principal, from replica: Replica, at now: Instant
   ) -> [Outgoing] {
-    guard let old = replica.ownNewView(in: message),
-      isDirected || replica.isInUpperHalf(recipient)
+    guard let original = replica.ownNewView(in: message),
+      hasNamedRecipients || replica.isInUpperHalf(recipient)
     else { return [Outgoing(message)] }
-    let members = old.viewChanges.map {
+    let viewChanges = original.viewChanges.map {
       $0.replica == replica.id ? $0.withoutProofs(by: replica.signer) : $0
     }
-    return [Outgoing(.newView(replica.newView(old.view, from: members) ?? old))]
+    return [Outgoing(.newView(replica.newView(original.view, from: viewChanges) ?? original))]
   }
 }
 
 extension Replica {
   /// Returns a NEW-VIEW from this replica with the given V and the O computed from it; nil if V
   /// does not determine O.
-  func newView(_ view: View, from members: [ViewChange]) -> NewView? {
-    guard let rows = rows(from: members) else { return nil }
+  func newView(_ view: View, from viewChanges: [ViewChange]) -> NewView? {
+    guard let rows = reproposals(from: viewChanges) else { return nil }
     return NewView(
-      view: view, viewChanges: members,
+      view: view, viewChanges: viewChanges,
       prePrepares: rows.map {
         PrePrepare(view: view, sequence: $0.sequence, digest: $0.digest, replica: id, by: signer)
       }, replica: id, by: signer)
   }
 
   /// Returns the entries of O computed from the given VIEW-CHANGEs; nil if they do not determine O.
-  func rows(from members: [ViewChange]) -> [Selection.Row]? {
+  func reproposals(from viewChanges: [ViewChange]) -> [Selection.Row]? {
     let choice: Selection.Choice = Selection.choose(
-      from: members, by: settings.members, logSize: settings.logSize, rulesOff: settings.rulesOff)
+      from: viewChanges, by: settings.members, logSize: settings.logSize,
+      rulesOff: settings.rulesOff)
     if case .decided(let selection) = choice { return selection.rows }
     return nil
   }

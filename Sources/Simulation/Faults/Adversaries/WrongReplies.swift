@@ -5,11 +5,11 @@ struct WrongReplies: Adversary {
   func replacement(for message: Message, from replica: Replica) -> Message? {
     guard case .reply(let reply) = message else { return nil }
     // A tentative reply, an answer to a READ and a digest reply each keep their form.
-    let lie: Reply = Reply(
+    let falseReply: Reply = Reply(
       reply.kind, view: reply.view, timestamp: reply.timestamp, client: reply.client,
       replica: replica.id, result: reply.isDigest ? Reply.digest(of: "LIE") : "LIE",
       isDigest: reply.isDigest, version: reply.version, by: replica.signer)
-    return .reply(lie)
+    return .reply(falseReply)
   }
 
   func replacement(for message: Message, from nodeContext: FaultyNodeContext) -> Message? {

@@ -4,23 +4,23 @@ internal import PBFT
 /// An adversary that acknowledges the next sequence number without having received it, at most once
 /// per resend period.
 struct FalseVotes: Adversary {
-  private var last: Instant?
+  private var lastSentAt: Instant?
 
-  mutating func ownMessages(of nodeContext: FaultyNodeContext, at now: Instant)
+  mutating func unpromptedMessages(of nodeContext: FaultyNodeContext, at now: Instant)
     -> [AddressedMessage]
   {
-    if let last, now < last + nodeContext.settings.resendPeriod { return [] }
+    if let lastSentAt, now < lastSentAt + nodeContext.settings.resendPeriod { return [] }
     let leader = nodeContext.settings.primary(of: nodeContext.view)
     guard leader != nodeContext.id else { return [] }
-    last = now
-    let n = (nodeContext.open.last?.sequence ?? nodeContext.node.executed).next
+    lastSentAt = now
+    let n = (nodeContext.unexecutedEntries.last?.sequence ?? nodeContext.node.executed).next
     return [
       (
-        nodeContext.makeMessage(nodeContext.messages.vote(for: n), in: nodeContext.view),
+        nodeContext.makeMessage(nodeContext.messageBuilder.vote(for: n), in: nodeContext.view),
         .replica(leader)
       )
     ]
   }
 
-  func combineMemory(into fingerprint: inout Fingerprint) { fingerprint.combine(last) }
+  func combineState(into fingerprint: inout Fingerprint) { fingerprint.combine(lastSentAt) }
 }

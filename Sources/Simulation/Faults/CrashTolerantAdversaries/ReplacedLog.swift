@@ -4,19 +4,19 @@ internal import PBFT
 /// A new leader that replaces the first request inherited from earlier views with a forged one.
 struct ReplacedLog: Adversary {
   func replacement(for message: Message, from nodeContext: FaultyNodeContext) -> Message? {
-    guard let own = nodeContext.own(message) else { return nil }
-    let batch = nodeContext.invented
-    switch own.content {
+    guard let original = nodeContext.ownMessage(in: message) else { return nil }
+    let batch = nodeContext.forgedBatch
+    switch original.content {
     case .startView(let log):
       let replaced = [batch] + log.batches.dropFirst()
       return nodeContext.makeMessage(
         .startView(ViewLog(after: log.start, Array(replaced), committed: log.committed)),
-        in: own.view)
+        in: original.view)
     case .accept(_, let n, let committed):
       let promises = (nodeContext.node as? PaxosReplica)?.promises ?? []
-      let first = promises.flatMap(\.accepted).map(\.sequence).min()
-      guard n == first else { return nil }
-      return nodeContext.makeMessage(.accept(batch, n, committed: committed), in: own.view)
+      let firstInheritedSequence = promises.flatMap(\.accepted).map(\.sequence).min()
+      guard n == firstInheritedSequence else { return nil }
+      return nodeContext.makeMessage(.accept(batch, n, committed: committed), in: original.view)
     default: return nil
     }
   }

@@ -14,12 +14,17 @@ struct BadMAC: Adversary {
     guard message.author == .replica(replica.id), !message.authenticator.isEmpty else {
       return [Outgoing(message)]
     }
-    let signer: Signer = replica.signer.making(message.authenticator)
+    let signer: Signer = replica.signer.withAuthenticator(message.authenticator)
     if case .client = recipient {
-      return [Outgoing(includes(recipient) ? message.altered(nil, by: signer.corrupting) : message)]
+      return [
+        Outgoing(
+          includes(recipient) ? message.altered(nil, by: signer.withCorruptSignatures) : message)
+      ]
     }
-    let spoilt: [ReplicaID] = message.authenticator.receivers.filter { includes(.replica($0)) }
-    return [Outgoing(message.altered(nil, by: signer.failing(for: ReplicaSet(spoilt))))]
+    let affectedReceivers: [ReplicaID] = message.authenticator.receivers.filter {
+      includes(.replica($0))
+    }
+    return [Outgoing(message.altered(nil, by: signer.failing(for: ReplicaSet(affectedReceivers))))]
   }
 
   private func includes(_ receiver: Principal) -> Bool { receivers?.contains(receiver) ?? true }

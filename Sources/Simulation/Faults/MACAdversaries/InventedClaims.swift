@@ -10,22 +10,23 @@ struct InventedClaims: Adversary {
   let isPrepared: Bool
 
   func replacement(for message: Message, from replica: Replica) -> Message? {
-    guard let old = replica.ownViewChange(in: message), let claims = old.claims, old.view.place > 0
+    guard let original = replica.ownViewChange(in: message), let claims = original.claims,
+      original.view.numberInEpoch > 0
     else { return nil }
     let n: SequenceNumber = claims.low.next
-    let real: Digest? = replica.claims.prepared.first { $0.sequence == n }?.digest
-    let digest: Digest = batches(at: replica).map(\.digest).first { $0 != real } ?? .bogus
+    let preparedDigest: Digest? = replica.claims.prepared.first { $0.sequence == n }?.digest
+    let digest: Digest = batches(at: replica).map(\.digest).first { $0 != preparedDigest } ?? .bogus
     let invented: Claims.Entry = Claims.Entry(
-      n, digest, in: View(old.view.place - 1, in: old.view.epoch))
+      n, digest, in: View(original.view.numberInEpoch - 1, in: original.view.epoch))
     // The false entry replaces the true ones, because receivers limit the entries per sequence
     // number.
-    let replacing: ([Claims.Entry]) -> [Claims.Entry] = {
+    let withInventedEntry: ([Claims.Entry]) -> [Claims.Entry] = {
       [invented] + $0.filter { $0.sequence != n }
     }
-    let lie: Claims = claims.with(
-      prepared: isPrepared ? replacing(claims.prepared) : nil,
-      prePrepared: replacing(claims.prePrepared))
-    return .viewChange(old.claiming(lie, by: replica.signer))
+    let falseClaims: Claims = claims.with(
+      prepared: isPrepared ? withInventedEntry(claims.prepared) : nil,
+      prePrepared: withInventedEntry(claims.prePrepared))
+    return .viewChange(original.claiming(falseClaims, by: replica.signer))
   }
 
   /// Answers a FETCH for the falsely claimed batch, which the honest replica code does not hold at

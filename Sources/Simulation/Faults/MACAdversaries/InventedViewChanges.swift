@@ -7,8 +7,8 @@ internal import PBFT
 /// their MACs only with its own keys.
 struct InventedViewChanges: Adversary {
   func replacement(for message: Message, from replica: Replica) -> Message? {
-    guard let old = replica.ownNewView(in: message) else { return nil }
-    let invented: [ViewChange] = old.viewChanges.map { $0.withoutProofs(by: replica.signer) }
-    return .newView(replica.newView(old.view, from: invented) ?? old)
+    guard let original = replica.ownNewView(in: message) else { return nil }
+    let invented: [ViewChange] = original.viewChanges.map { $0.withoutProofs(by: replica.signer) }
+    return .newView(replica.newView(original.view, from: invented) ?? original)
   }
 }

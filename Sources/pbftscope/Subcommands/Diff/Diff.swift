@@ -17,22 +17,22 @@ struct Diff: ParsableCommand {
 
   @Argument(
     help: "The first run.",
-    completion: .page, transform: resolveScenarioPath)
+    completion: .scenario, transform: resolveScenarioPath)
   var a: String
 
-  @Argument(help: "The second run.", completion: .page, transform: resolveScenarioPath)
+  @Argument(help: "The second run.", completion: .scenario, transform: resolveScenarioPath)
   var b: String
 
   @Option(
     help: "The maximum number of steps in the history, including alternatives that you tried.")
-  var historyLimit = History.ordinaryLimit
+  var historyLimit = History.defaultLimit
 
   func run() throws {
     let limit = try checkedLimit(historyLimit)
-    var (one, other) = (try DiffSide("A", a, limit), try DiffSide("B", b, limit))
-    var lines = DiffReport.worlds(one, other).map { [$0] } ?? []
-    let parting = try FirstDifference(&one, &other)
-    let report = DiffReport(one, other, parting)
+    var (sideA, sideB) = (try DiffSide("A", a, limit), try DiffSide("B", b, limit))
+    var lines = DiffReport.settingsDifference(sideA, sideB).map { [$0] } ?? []
+    let firstDifference = try FirstDifference(&sideA, &sideB)
+    let report = DiffReport(sideA, sideB, firstDifference)
     let difference = report.difference ?? report.branches
     if let difference {
       lines += difference
@@ -47,29 +47,29 @@ struct Diff: ParsableCommand {
 /// The first point at which two runs differ.
 struct FirstDifference {
   /// The entry of run A at the difference; nil if that run has ended.
-  private(set) var one: DiffSide.Entry?
-  private(set) var other: DiffSide.Entry?
+  private(set) var entryA: DiffSide.Entry?
+  private(set) var entryB: DiffSide.Entry?
   /// The last few entries before the difference, which both runs share.
-  private(set) var before: [DiffSide.Entry] = []
+  private(set) var commonEntries: [DiffSide.Entry] = []
   /// The step of the last entry that both runs share.
-  var lastStep: Int { before.last?.step ?? 0 }
+  var lastStep: Int { commonEntries.last?.step ?? 0 }
 
   /// The number of shared entries that are kept as context.
-  private static let context = 3
+  private static let contextLength = 3
 
   /// Reads on to the first difference, or to the end of both.
-  init(_ one: inout DiffSide, _ other: inout DiffSide) throws {
+  init(_ sideA: inout DiffSide, _ sideB: inout DiffSide) throws {
     while true {
-      (self.one, self.other) = (try one.next(), try other.next())
-      guard let first = self.one, let second = self.other else { return }
+      (self.entryA, self.entryB) = (try sideA.next(), try sideB.next())
+      guard let first = self.entryA, let second = self.entryB else { return }
       // Identical lines need no parsing.
       if first.bytes != second.bytes,
-        !TraceFields.differing(try one.fields(of: first), try other.fields(of: second)).isEmpty
+        !TraceFields.differing(try sideA.fields(of: first), try sideB.fields(of: second)).isEmpty
       {
         return
       }
-      before.append(first)
-      if before.count > Self.context { before.removeFirst() }
+      commonEntries.append(first)
+      if commonEntries.count > Self.contextLength { commonEntries.removeFirst() }
     }
   }
 }

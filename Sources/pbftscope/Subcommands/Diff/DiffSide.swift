@@ -14,7 +14,7 @@ struct DiffSide {
 
   private enum Source {
     case trace(LineReader)
-    case page(ScenarioPlayback)
+    case scenario(ScenarioPlayback)
   }
 
   /// One line of the trace, and where it comes from.
@@ -24,7 +24,7 @@ struct DiffSide {
     /// The number of the trace line, or of the scenario line that caused the event.
     let line: Int?
     /// The event as `run --plain` prints it; nil for an entry from a trace file.
-    let telling: String?
+    let plainText: String?
     /// The fields, if the line had to be parsed to find its step.
     var parsed: TraceFields?
   }
@@ -33,8 +33,8 @@ struct DiffSide {
     self.name = name
     self.path = path
     // A built-in demo is always a scenario, so there is no file to inspect.
-    let isCarried: Bool = access(path, F_OK) != 0 && BuiltInScenario(named: path) != nil
-    let input: (file: InputFile, isJSON: Bool)? = isCarried ? nil : try Self.open(path)
+    let isBuiltIn: Bool = access(path, F_OK) != 0 && BuiltInScenario(named: path) != nil
+    let input: (file: InputFile, isJSON: Bool)? = isBuiltIn ? nil : try Self.open(path)
     if let input, input.isJSON {
       let reader: LineReader = LineReader(input.file, longestLine: TextLimits.traceLineLength)
       header = try Self.header(reader)
@@ -44,7 +44,7 @@ struct DiffSide {
     let playback = try ScenarioPlayback(
       try readScenario(path, from: input?.file), path: path, limit: limit)
     header = try TraceFields(parsing: Array(playback.header.utf8))
-    source = .page(playback)
+    source = .scenario(playback)
   }
 
   private static func open(_ path: String) throws -> (file: InputFile, isJSON: Bool) {
@@ -61,14 +61,15 @@ struct DiffSide {
     do {
       fields = try TraceFields(parsing: try reader.next() ?? [])
     } catch let error as JSONError {
-      throw fail("\(reader.path): line \(reader.number): this is not a trace; \(error); \(advice)")
+      throw fail(
+        "\(reader.path): line \(reader.lineNumber): this is not a trace; \(error); \(advice)")
     }
     guard fields.text("format") == "pbftscope-trace" else {
-      throw fail("\(reader.path): line \(reader.number): this is not a trace; \(advice)")
+      throw fail("\(reader.path): line \(reader.lineNumber): this is not a trace; \(advice)")
     }
     guard fields.number("version") == Trace.version else {
       throw fail(
-        "\(reader.path): line \(reader.number): the trace has version \(fields["version"]?.text ?? "none"); "
+        "\(reader.path): line \(reader.lineNumber): the trace has version \(fields["version"]?.text ?? "none"); "
           + "this program reads version \(Trace.version)")
     }
     return fields
@@ -80,22 +81,23 @@ struct DiffSide {
     case .trace(let reader):
       guard let bytes = try reader.next() else { return nil }
       if let step: Int = Self.leadingStep(of: bytes) {
-        return Entry(bytes: bytes, step: step, line: reader.number, telling: nil)
+        return Entry(bytes: bytes, step: step, line: reader.lineNumber, plainText: nil)
       }
-      let fields: TraceFields = try parse(bytes, line: reader.number)
+      let fields: TraceFields = try parse(bytes, line: reader.lineNumber)
       guard let step: Int = fields.number("step") else {
         throw fail(
-          "\(path): line \(reader.number): this is not a trace line; expected an object with an integer \"step\""
+          "\(path): line \(reader.lineNumber): this is not a trace line; expected an object with an integer \"step\""
         )
       }
-      return Entry(bytes: bytes, step: step, line: reader.number, telling: nil, parsed: fields)
-    case .page(var playback):
+      return Entry(
+        bytes: bytes, step: step, line: reader.lineNumber, plainText: nil, parsed: fields)
+    case .scenario(var playback):
       let traceEvent = playback.next()
-      source = .page(playback)
+      source = .scenario(playback)
       return traceEvent.map {
         Entry(
           bytes: Array(Trace.line($0).utf8), step: $0.step, line: playback.line(of: $0.step),
-          telling: playback.telling($0))
+          plainText: playback.plainText($0))
       }
     }
   }
@@ -132,12 +134,12 @@ struct DiffSide {
   }
 
   /// The number of steps in the run; nil for a trace, which omits steps without events.
-  var steps: Int? { if case .page(let playback) = source { playback.steps } else { nil } }
+  var steps: Int? { if case .scenario(let playback) = source { playback.steps } else { nil } }
 
   /// The branches of the run; nil for a trace, which records a single timeline.
   var branches: [ScenarioPlayback.ComparedBranch]? {
-    if case .page(let playback) = source { playback.branches } else { nil }
+    if case .scenario(let playback) = source { playback.branches } else { nil }
   }
 
-  var isPage: Bool { steps != nil }
+  var isScenario: Bool { steps != nil }
 }

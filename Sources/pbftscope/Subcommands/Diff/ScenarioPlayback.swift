@@ -25,7 +25,7 @@ struct ScenarioPlayback {
   }
 
   private var replay: Replay
-  private var letters: DigestLabeller
+  private var labeller: DigestLabeller
   /// The last step that each scenario line produced, in order; empty if the scenario goes back in
   /// time.
   private let lines: [(last: Int, line: Int)]
@@ -44,9 +44,9 @@ struct ScenarioPlayback {
       throw fail("\(path): \(error.description)")
     }
     // Reject a session whose replay differs from what was saved.
-    if scenario.session != nil, let wrong = player.outcomes.first(where: { !$0.passed }) {
+    if scenario.session != nil, let failed = player.outcomes.first(where: { !$0.passed }) {
       throw fail(
-        "\(path): line \(wrong.line): `\(wrong.text)` failed: \(wrong.failure ?? "")")
+        "\(path): line \(failed.line): `\(failed.text)` failed: \(failed.failure ?? "")")
     }
     let history = player.history
     configuration = history.world.configuration
@@ -56,10 +56,11 @@ struct ScenarioPlayback {
         hash: history.stateHash(at: Moment(branch: index, step: branch.end)))
     }
     steps = history.end
-    let isStraight =
+    let isLinear =
       branches.count == 1 && zip(lines, lines.dropFirst()).allSatisfy { $0.last <= $1.last }
-    self.lines = isStraight ? lines : []
-    letters = DigestLabeller(configuration, letters: history.world(at: history.end).letters)
+    self.lines = isLinear ? lines : []
+    labeller = DigestLabeller(
+      configuration, requestLabels: history.world(at: history.end).requestLabels)
     replay = Replay(history)
   }
 
@@ -68,12 +69,12 @@ struct ScenarioPlayback {
   /// Returns the next event, or nil at the end of the branch.
   mutating func next() -> TraceEvent? {
     guard let traceEvent = replay.next() else { return nil }
-    letters.note(traceEvent)
+    labeller.trackMembership(traceEvent)
     return traceEvent
   }
 
   /// Formats an event as `run --plain` prints it.
-  func telling(_ traceEvent: TraceEvent) -> String { letters.formatter.plain(traceEvent) }
+  func plainText(_ traceEvent: TraceEvent) -> String { labeller.formatter.plain(traceEvent) }
 
   /// Returns the number of the scenario line that produced a step.
   func line(of step: Int) -> Int? { lines.first { step <= $0.last }?.line }

@@ -5,18 +5,18 @@ internal import Simulation
 
 /// The fields of one line of a trace, in their order.
 struct TraceFields {
-  private let all: [(name: String, value: JSON)]
+  private let orderedFields: [(name: String, value: JSON)]
   /// The field values, keyed by the UTF-8 bytes of the field names.
   private let values: [[UInt8]: JSON]
 
   /// Reads a line; JSON that is not an object has no fields.
   init(parsing line: [UInt8]) throws(JSONError) {
     if case .object(let fields) = try JSON(parsing: line) {
-      all = fields.map { ($0, $1) }
+      orderedFields = fields.map { ($0, $1) }
     } else {
-      all = []
+      orderedFields = []
     }
-    values = Dictionary(uniqueKeysWithValues: all.map { (Array($0.name.utf8), $0.value) })
+    values = Dictionary(uniqueKeysWithValues: orderedFields.map { (Array($0.name.utf8), $0.value) })
   }
 
   subscript(name: String) -> JSON? { values[Array(name.utf8)] }
@@ -31,20 +31,22 @@ struct TraceFields {
 
   /// Returns the names of the fields whose values differ, in the order of `first` and then of
   /// `second`.
-  static func differing(_ one: TraceFields, _ other: TraceFields) -> [String] {
+  static func differing(_ first: TraceFields, _ second: TraceFields) -> [String] {
     let names: [String] =
-      one.all.filter { other[$0.name] != $0.value }.map(\.name)
-      + other.all.filter { one[$0.name] == nil }.map(\.name)
+      first.orderedFields.filter { second[$0.name] != $0.value }.map(\.name)
+      + second.orderedFields.filter { first[$0.name] == nil }.map(\.name)
     // Older traces lack `quorum` in the header and `clock` in events. Other fields imply them, so
     // ignore their absence.
-    let added: String = one["format"] == nil ? "clock" : "quorum"
-    return names.filter { $0 != added || (one[added] != nil && other[added] != nil) }
+    let optionalField: String = first["format"] == nil ? "clock" : "quorum"
+    return names.filter {
+      $0 != optionalField || (first[optionalField] != nil && second[optionalField] != nil)
+    }
   }
 
   /// A readable form of the line: its step, time and kind, then the other fields with long values
   /// shortened.
   var summary: String {
-    let rest: [String] = all.filter { !["step", "t", "kind"].contains($0.name) }
+    let rest: [String] = orderedFields.filter { !["step", "t", "kind"].contains($0.name) }
       .map { "\($0.name)=\(Self.short($0.value.text))" }
     let time: String =
       number("t").map { ", " + EventFormatter.seconds(Instant(microseconds: $0)) } ?? ""

@@ -28,9 +28,9 @@ extension SearchStart {
     let controlled: Scenario = scenario(checking: [
       .expect(attack.goal), .control(.not(attack.goal)),
     ])
-    var player: ScenarioPlayer = ScenarioPlayer(controlled, withRules: true, keepingPast: false)
+    var player: ScenarioPlayer = ScenarioPlayer(controlled, isControlRun: true, keepingPast: false)
     let isPrevented: Bool =
-      !world.settings.takenAway.isEmpty && (try? player.play()) != nil && player.passed
+      !world.settings.rulesDisabledByUser.isEmpty && (try? player.play()) != nil && player.passed
     return isPrevented ? controlled : scenario(checking: [.expect(attack.goal)])
   }
 
@@ -47,8 +47,9 @@ extension SearchStart {
     let end: Int = world.now.microseconds
     var atEnd: [String] = []
     for sentence in sentences {
-      let exact: Int = events.first { $0.step == start + sentence.offset }?.time.microseconds ?? end
-      let time: Int = (exact + 999) / 1_000 * 1_000
+      let eventTime: Int =
+        events.first { $0.step == start + sentence.offset }?.time.microseconds ?? end
+      let time: Int = (eventTime + 999) / 1_000 * 1_000
       guard time < end else {
         atEnd.append(sentence.text)
         continue

@@ -26,19 +26,20 @@ struct SearchStart {
     }
     let text: String = try readText(file)
     // Other subcommands reject a scenario without commands, but a `world` line is enough to search from.
-    if let bare = try? Scenario(parsing: text + "\nstop\n"), bare.lines.count == 1,
+    if let configurationOnly = try? Scenario(parsing: text + "\nstop\n"),
+      configurationOnly.lines.count == 1,
       !text.allSatisfy(\.isWhitespace)
     {
-      world = World(bare.configuration)
+      world = World(configurationOnly.configuration)
       try disable(rulesOff)
       return
     }
-    let opened: SessionFile.Opened = try SessionFile.whole(file, text: text)
+    let opened: SessionFile.Opened = try SessionFile.loadOrExit(file, text: text)
     let history: History =
-      opened.session == nil ? try Self.play(opened.page, of: file) : opened.history
+      opened.session == nil ? try Self.play(opened.scenario, of: file) : opened.history
     for line in opened.report.lines { StandardStreams.writeMessage("pbftscope: \(file): \(line)") }
     world = history.world
-    statements = Self.statements(leadingTo: history, of: opened.page)
+    statements = Self.statements(leadingTo: history, of: opened.scenario)
     try disable(rulesOff)
   }
 

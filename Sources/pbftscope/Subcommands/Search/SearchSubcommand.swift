@@ -27,11 +27,11 @@ struct SearchSubcommand: ParsableCommand {
   @Argument(
     help:
       "A scenario file, the name or number of a demo, or a saved session. Default: a new cluster.",
-    completion: .page, transform: resolveScenarioPath)
+    completion: .scenario, transform: resolveScenarioPath)
   var file: String?
 
   @Option(help: ArgumentHelp("The condition to make true.", valueName: "condition"))
-  var goal: String = SearchCommand.fork.text
+  var goal: String = SearchCommand.defaultGoal.text
 
   @Option(help: "The settings of the new cluster, such as \"protocol=vr n=5\".")
   var world: String?
@@ -79,20 +79,20 @@ struct SearchSubcommand: ParsableCommand {
     }
     var lines: [String] =
       [search.summary(from: start.world, limits: limits)] + (explanation?.lines ?? [])
-    var saved: String?
+    var savedPath: String?
     if let target, let scenario {
       target.write(scenario)
       try target.finishAndReport()
-      saved = target.path
+      savedPath = target.path
       lines.append(
         "saved the scenario as \(target.path); open it with: pbftscope \(shellWord(target.path))")
     }
     if parallel.json {
-      let found: JSON? = search.attack.map { attack in
+      let attackJSON: JSON? = search.attack.map { attack in
         .object([
-          ("plan", .number(attack.plan)), ("moves", .number(attack.moveCount)),
+          ("plan", .number(attack.planNumber)), ("moves", .number(attack.moveCount)),
           ("explanation", .array((explanation?.lines ?? []).map(JSON.string))),
-          ("file", saved.map(JSON.string) ?? .null),
+          ("file", savedPath.map(JSON.string) ?? .null),
           ("scenario", scenario.map(JSON.string) ?? .null),
         ])
       }
@@ -100,7 +100,7 @@ struct SearchSubcommand: ParsableCommand {
         ("goal", .string(search.goal.text)), ("seed", .string("\(seed)")),
         ("shard", .string(shard.description)), ("plans", .number(search.planCount)),
         ("steps", .number(search.stepCount)), ("milliseconds", .number(Int(elapsed * 1_000))),
-        ("attack", found ?? .null),
+        ("attack", attackJSON ?? .null),
       ])
       lines = [result.text]
     }

@@ -21,14 +21,18 @@ import Testing
     #expect(driver.words(of: "number").hasPrefix("seq 11 "))
   }
 
-  @Test func `sequence numbers show as discarded only at replicas whose checkpoint is stable`() throws {
+  @Test func `sequence numbers show as discarded only at replicas whose checkpoint is stable`()
+    throws
+  {
     let driver = try ScreenDriver(
       "K=2 L=4", "cut CHECKPOINT *>R0", "run 1s", "request bob append x b", "run 1s")
     #expect(driver.words(of: "R0").contains("1-2 executed"), "\(driver.text)")
     #expect(driver.words(of: "R1").contains("1-2 discarded"), "\(driver.text)")
   }
 
-  @Test func `a checkpointed sequence number keeps its row at a replica still working on it`() throws {
+  @Test func `a checkpointed sequence number keeps its row at a replica still working on it`()
+    throws
+  {
     let driver = try ScreenDriver("K=1 L=2", "cut COMMIT *>R3", "cut CHECKPOINT *>R3", "run 900ms")
     #expect(
       driver.words(of: "R3").contains("1 A prepared") && !driver.shows("not executed"),

@@ -7,7 +7,7 @@ import Testing
 
 @Suite struct `The commentary on the last event and the awaited one` {
   /// Presses the right arrow `count` times and returns the commentary after each press.
-  private func stops(_ driver: inout ScreenDriver, _ count: Int) -> [String] {
+  private func stepAndCollectCommentary(_ driver: inout ScreenDriver, _ count: Int) -> [String] {
     (0..<count).map { _ in
       driver.press(.right)
       return driver.model.commentary.lastEvent[0]
@@ -17,7 +17,7 @@ import Testing
   @Test func `the commentary reports that two replies do not match`() throws {
     var driver = try ScreenDriver()
     driver.command("misbehave R3 lie-to-clients")
-    let replies = stops(&driver, 28).filter { $0.hasPrefix("alice receives") }
+    let replies = stepAndCollectCommentary(&driver, 28).filter { $0.hasPrefix("alice receives") }
     #expect(replies.count { $0.contains("1 of the 2") } == 1)
     #expect(
       replies.dropFirst().first?.hasSuffix(
@@ -28,24 +28,27 @@ import Testing
   @Test func `the commentary reports that two checkpoints do not match`() throws {
     var driver = try ScreenDriver(
       "K=1 L=2 W=1 latency=50ms", "forge R3>R1 CHECKPOINT n1 bogus", "request alice put x 1")
-    #expect(stops(&driver, 45).contains { $0.contains("R3 reported another state") })
+    #expect(
+      stepAndCollectCommentary(&driver, 45).contains { $0.contains("R3 reported another state") })
   }
 
   @Test func `the commentary does not name a vote for another request as awaited`() throws {
     var driver = try ScreenDriver()
     driver.keys("e right right right right")
     #expect(
-      driver.model.commentary.awaited[0].contains(
+      driver.model.commentary.waitingTexts[0].contains(
         "at R1; PREPARE from R2 reaches R1"))
   }
 
-  @Test func `after a healed partition, the commentary awaits the view change, not the client`() throws {
+  @Test func `after a healed partition, the commentary awaits the view change, not the client`()
+    throws
+  {
     var driver = try ScreenDriver()
     for line in ["partition R0 R1 | R2 R3", "run 20s", "heal"] { driver.command(line) }
     #expect(
-      driver.model.commentary.awaited[0].contains(
+      driver.model.commentary.waitingTexts[0].contains(
         /VIEW-CHANGE from R. reaches R1 at 20\./))
-    #expect(!driver.model.commentary.awaited[0].contains("alice"))
+    #expect(!driver.model.commentary.waitingTexts[0].contains("alice"))
   }
 
   @Test func `the commentary says that a restarted replica will fetch the state`() throws {
@@ -61,7 +64,7 @@ import Testing
     for line in ["crash R0", "run until R1 view 1", "drop each NEW-VIEW R1>*"] {
       driver.command(line)
     }
-    let sentences = stops(&driver, 9)
+    let sentences = stepAndCollectCommentary(&driver, 9)
     let resend = try #require(
       sentences.firstIndex { $0.contains("resends NEW-VIEW") }, "\(sentences)")
     #expect(sentences[resend].contains(/^R1 .*: R. reports that it has not entered view 1\.$/))
@@ -71,7 +74,7 @@ import Testing
   @Test(arguments: ["protocol=pbft", "auth=macs", "protocol=vr"])
   func `stepping skips repeated view-change messages`(settings: String) throws {
     var driver = try ScreenDriver(settings, "request alice append x a", "crash R0")
-    let sentences = stops(&driver, 22)
+    let sentences = stepAndCollectCommentary(&driver, 22)
     #expect(sentences.contains { $0.contains("enters view 1") })
     #expect(!sentences.contains { $0.contains("ignores") }, "\(sentences)")
   }

@@ -21,19 +21,23 @@ import Testing
   }
 
   @Test(arguments: [("+", "A pre-prep. v1"), ("N", "A pre-prep. v1"), ("1 z", "A pre-prepared v1")])
-  func `one-line phase labels name the earlier view in which the phase was reached`(_ keys: String, _ label: String) throws {
+  func `one-line phase labels name the earlier view in which the phase was reached`(
+    _ keys: String, _ label: String
+  ) throws {
     var driver = try driver()
     driver.keys(keys)
     driver.expect(label)
   }
 
   @Test func `plain mode names the earlier view in which a phase was reached`() throws {
-    var conversation = `The linear mode`.Conversation(try driver())
-    #expect(conversation.hear("replicas").told.contains("at R1: seq 1 A pre-prepared in view 1"))
+    var conversation = `Plain mode`.Conversation(try driver())
+    #expect(conversation.enter("replicas").output.contains("at R1: seq 1 A pre-prepared in view 1"))
   }
 
   @Test(arguments: [("vr", "logged", "in view 0"), ("paxos", "accepted", "in ballot 0")])
-  func `a phase from an earlier view or ballot is marked in VR and Multi-Paxos`(_ name: String, _ phase: String, _ mark: String) throws {
+  func `a phase from an earlier view or ballot is marked in VR and Multi-Paxos`(
+    _ name: String, _ phase: String, _ mark: String
+  ) throws {
     let driver = try ScreenDriver(
       "protocol=\(name)", "run until R1 \(phase) 1", "crash R0", "fire R1 view-change")
     #expect(

@@ -7,30 +7,34 @@ import Testing
 
 @Suite struct `Clicks on replica cards, the Why window and the Quorums tab` {
   @Test(arguments: [(80, 24), (100, 28), (160, 45)])
-  func `on the Quorums tab, clicks select a replica or a vote, or explain a tally`(_ columns: Int, _ rows: Int) throws {
+  func `on the Quorums tab, clicks select a replica or a vote, or explain a tally`(
+    _ columns: Int, _ rows: Int
+  ) throws {
     var driver = try QuorumsTabTests.Fixture.equivocation.driver()
     driver.resize(columns, rows)
     for index in [3, 1, 2] {
       driver.press(.character("0"))
-      driver.click(try #require(driver.place(of: " R\(index)", below: "▲▼")))
+      driver.click(try #require(driver.firstPosition(of: " R\(index)", below: "▲▼")))
       #expect(driver.model.replica == ReplicaID(index))
     }
     // With R3 focused, the section for the votes that it lacks, the PREPAREs, is expanded.
     driver.press(.character("3"))
-    let x = try #require(driver.place(of: " R1", below: "▲▼")).x
-    let y = try #require(driver.place(of: "  R3", below: "PREPARE 2f")).y
+    let x = try #require(driver.firstPosition(of: " R1", below: "▲▼")).x
+    let y = try #require(driver.firstPosition(of: "  R3", below: "PREPARE 2f")).y
     driver.click(Position(x: x, y: y))
     #expect(driver.model.replica == ReplicaID(1))
-    #expect(driver.model.tabs[QuorumsTab.self].voteStatus == .vote(.prepare, ReplicaID(3)))
-    #expect(driver.picture(columns, rows).text.contains("vote  R1 stores R3's PREPARE v0 seq 1 B"))
+    #expect(driver.model.tabs[QuorumsTab.self].selectedVoteRow == .vote(.prepare, ReplicaID(3)))
+    #expect(driver.render(columns, rows).text.contains("vote  R1 stores R3's PREPARE v0 seq 1 B"))
     driver.press(.character("3"))
-    let end = try #require(driver.place(of: "[R3]", below: "▲▼")).x
-    driver.click(Position(x: end, y: try #require(driver.place(of: "PREPARE 2f")).y))
-    #expect(driver.picture(columns, rows).text.contains("Why R3 has not prepared seq 1"))
+    let end = try #require(driver.firstPosition(of: "[R3]", below: "▲▼")).x
+    driver.click(Position(x: end, y: try #require(driver.firstPosition(of: "PREPARE 2f")).y))
+    #expect(driver.render(columns, rows).text.contains("Why R3 has not prepared seq 1"))
   }
 
   @Test(arguments: PictureTests.sizes)
-  func `in a card, clicking a phase opens the Why window and clicking a seq selects it`(_ columns: Int, _ rows: Int) throws {
+  func `in a card, clicking a phase opens the Why window and clicking a seq selects it`(
+    _ columns: Int, _ rows: Int
+  ) throws {
     var driver = try GoldenState.request.driver()
     driver.resize(columns, rows)
     for id in driver.model.world.machines {
@@ -51,7 +55,7 @@ import Testing
       #expect(
         driver.model.overlay == nil && driver.model.notice?.text.contains("seq 1 selected") == true)
       driver.press(.character("Q"))
-      #expect(driver.model.shownNumber == cell.sequence)
+      #expect(driver.model.shownSequence == cell.sequence)
     }
   }
 
@@ -60,9 +64,10 @@ import Testing
     driver.resize(100, 28)
     driver.press(.character("1"), .character("y"))
     for milestone in Milestone.all(in: .pbft).reversed() {
-      let x = try #require(driver.place(of: " \(milestone.word) ", below: " seq req ")).x + 2
+      let x =
+        try #require(driver.firstPosition(of: " \(milestone.name) ", below: " seq req ")).x + 2
       for n in [2, 1] {
-        let y = try #require(driver.place(of: "┃    \(n) ", below: " seq req ")).y
+        let y = try #require(driver.firstPosition(of: "┃    \(n) ", below: " seq req ")).y
         driver.click(Position(x: x, y: y))
         guard let cell = driver.model.shown(WhyWindow.self)?.cell else {
           Issue.record("the window is gone")
@@ -76,25 +81,27 @@ import Testing
     #expect(driver.model.history.step == step)
   }
 
-  @Test func `a click on a log line focuses its replica, and a second click opens the message`() throws {
+  @Test func `a click on a log line focuses its replica, and a second click opens the message`()
+    throws
+  {
     var driver = try GoldenState.request.driver()
     driver.resize(100, 28)
     driver.press(.character("0"))
-    let buffer = driver.picture(100, 28)
+    let buffer = driver.render(100, 28)
     let pane = buffer.panes(4)[2]
     let lines = buffer.lines(of: pane)
     let row = try #require(
       lines.firstIndex { $0.contains("← P") })
-    let place = Position(x: pane.x + 8, y: pane.y + row)
-    driver.click(place)
+    let position = Position(x: pane.x + 8, y: pane.y + row)
+    driver.click(position)
     #expect(driver.model.replica == ReplicaID(2) && driver.model.tab == .cluster)
-    driver.click(place)
+    driver.click(position)
     #expect(driver.model.tab == .message)
     let id = try #require(driver.model.messageTab.id)
-    let isThere = driver.traceEvents.contains {
+    let wasReceived = driver.traceEvents.contains {
       if case .receive(id, _, _, .replica(ReplicaID(2)), _) = $0.kind { true } else { false }
     }
-    #expect(isThere)
+    #expect(wasReceived)
   }
 }
 
@@ -105,7 +112,7 @@ extension ScreenDriver {
 
   /// Returns the first position of `text` on the screen, searching from the first row that contains
   /// `below`.
-  fileprivate func place(of text: String, below: String = "") -> Position? {
+  fileprivate func firstPosition(of text: String, below: String = "") -> Position? {
     let buffer = draw(model, model.display.size)
     let rows = buffer.lines(of: buffer.region)
     let first = below.isEmpty ? 0 : rows.firstIndex { $0.contains(below) } ?? rows.count

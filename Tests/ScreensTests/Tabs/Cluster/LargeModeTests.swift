@@ -10,20 +10,22 @@ import Testing
   static let sizes = [(44, 16), (55, 17), (83, 22), (100, 28), (160, 45), (300, 100)]
 
   @Test(arguments: GoldenState.allCases)
-  func `large mode matches its golden files at projector sizes`(_ moment: GoldenState) throws {
-    var driver = try moment.driver()
+  func `large mode matches its golden files at projector sizes`(_ state: GoldenState) throws {
+    var driver = try state.driver()
     driver.press(.character("+"), .f12)
     for (columns, rows) in Self.sizes.dropLast(2) {
       try expectGolden(
-        driver.picture(columns, rows), "big-\(moment.rawValue)-\(columns)x\(rows)")
+        driver.render(columns, rows), "big-\(state.rawValue)-\(columns)x\(rows)")
     }
     driver.press(.character("i"))
-    let ascii = driver.picture(83, 22)
+    let ascii = driver.render(83, 22)
     #expect(ascii.isASCII)
-    try expectGolden(ascii, "big-\(moment.rawValue)-83x22-ascii")
+    try expectGolden(ascii, "big-\(state.rawValue)-83x22-ascii")
   }
 
-  @Test func `the timeline responds to drag and wheel on a screen that only fits large mode`() throws {
+  @Test func `the timeline responds to drag and wheel on a screen that only fits large mode`()
+    throws
+  {
     var driver = try GoldenState.changed.driver()
     let end = driver.model.history.step
     _ = driver.model.update(.resize(Size(columns: 55, rows: 17)))
@@ -47,49 +49,50 @@ import Testing
   func `large mode shows each replica's actual phase as blocks and in words`() throws {
     var driver = try ScreenDriver()
     driver.press(.character("+"))
-    var seen: Set<String> = []
+    var phasesSeen: Set<String> = []
     for _ in 0..<60 {
       driver.press(.right)
       let world = driver.model.world
-      let picture = driver.picture(160, 45)
-      let lines = picture.text
+      let screen = driver.render(160, 45)
+      let lines = screen.text
       for replica in world.replicas {
         let n = SequenceNumber(1)
         let slot = replica.log[n]
         let isExecuted = n <= replica.lastExecuted
         let phase = slot?.phase(in: world.settings) ?? .empty
         let word = isExecuted ? "executed" : phase == .empty ? "no proposal" : phase.word
-        seen.insert(word)
-        let pane = picture.lines(of: try #require(driver.pane(of: replica.id, 160, 45)))
+        phasesSeen.insert(word)
+        let pane = screen.lines(of: try #require(driver.pane(of: replica.id, 160, 45)))
         #expect(pane.contains { $0.contains(" \(word) ") }, "\(replica.id): \(word)\n\(lines)")
         if word == "pre-prepared" {
-          let have = slot?.matchingPrepares(in: world.settings) ?? 0
-          #expect(pane.contains { $0.contains("prepares " + ["○○", "●○"][have]) })
+          let voteCount = slot?.matchingPrepares(in: world.settings) ?? 0
+          #expect(pane.contains { $0.contains("prepares " + ["○○", "●○"][voteCount]) })
         }
         if word == "prepared" {
-          let have = slot?.matchingCommits() ?? 0
-          #expect(pane.contains { $0.contains("commits " + ["○○○", "●○○", "●●○"][have]) })
+          let voteCount = slot?.matchingCommits() ?? 0
+          #expect(pane.contains { $0.contains("commits " + ["○○○", "●○○", "●●○"][voteCount]) })
         }
         #expect(pane.joined().contains("█"))
       }
     }
-    #expect(seen.isSuperset(of: ["no proposal", "pre-prepared", "prepared", "executed"]))
+    #expect(phasesSeen.isSuperset(of: ["no proposal", "pre-prepared", "prepared", "executed"]))
   }
 
   @Test func `large mode shows a crash and a view change`() throws {
     var driver = try GoldenState.changing.driver()
     driver.press(.character("+"))
-    let crashed = driver.picture(83, 22).lines(
+    let crashed = driver.render(83, 22).lines(
       of: try #require(driver.pane(of: ReplicaID(0), 83, 22)))
     #expect(crashed.contains { $0.contains("CRASHED") } && crashed.joined().contains("█"))
-    let changing = driver.picture(83, 22).lines(
+    let changing = driver.render(83, 22).lines(
       of: try #require(driver.pane(of: ReplicaID(1), 83, 22)))
     #expect(changing.contains { $0.contains("view-changes ●○○") })
     #expect(driver.model.world.replicas[1].viewChanges.count { $0.view == View(1) } == 1)
   }
 
   @Test(arguments: [4, 7, 13])
-  func `large mode shows the focused replica at every screen and cluster size`(_ count: Int) throws {
+  func `large mode shows the focused replica at every screen and cluster size`(_ count: Int) throws
+  {
     var driver = try ScreenDriver(replicas: count)
     driver.press(.step, times: 20)
     driver.press(.character("+"))
@@ -97,7 +100,7 @@ import Testing
       for (columns, rows) in Self.sizes {
         let pane = try #require(driver.pane(of: driver.model.replica, columns, rows))
         #expect(
-          driver.picture(columns, rows).lines(of: pane)[0].contains("\(driver.model.replica) "),
+          driver.render(columns, rows).lines(of: pane)[0].contains("\(driver.model.replica) "),
           "\(columns)x\(rows)")
       }
       driver.press(.tab)
@@ -109,22 +112,22 @@ import Testing
     throws
   {
     var driver = try ScreenDriver()
-    #expect(driver.picture(43, 16).text.contains("The terminal is too small"))
+    #expect(driver.render(43, 16).text.contains("The terminal is too small"))
     driver.press(.character("-"))
-    #expect(driver.model.notice?.isRefusal == true && driver.shows("already at normal size"))
+    #expect(driver.model.notice?.isError == true && driver.shows("already at normal size"))
     driver.press(.character("+"))
-    #expect(driver.model.display.isBig && driver.picture(44, 16).text.contains("R0"))
+    #expect(driver.model.display.isBig && driver.render(44, 16).text.contains("R0"))
     driver.press(.character("+"))
     #expect(driver.model.display.isBig && driver.shows("already large"))
     driver.press(.character("-"))
-    #expect(!driver.model.display.isBig && driver.model.notice?.isRefusal == false)
+    #expect(!driver.model.display.isBig && driver.model.notice?.isError == false)
   }
 
   @Test func `large mode shows the last event and what the cluster is waiting for`() throws {
     var driver = try GoldenState.changing.driver()
     driver.press(.character("+"), .left, .right)
     for (columns, rows) in Self.sizes {
-      let text = driver.picture(columns, rows).text
+      let text = driver.render(columns, rows).text
       #expect(
         text.contains("requests view 1") && text.contains("Waiting for "), "\(columns)x\(rows)")
     }
@@ -135,8 +138,8 @@ import Testing
     driver.press(.character("+"))
     _ = driver.model.update(.resize(Size(columns: 83, rows: 22)))
     let pane = try #require(driver.pane(of: ReplicaID(2), 83, 22))
-    let place = Position(x: pane.x + 3, y: pane.y + 3)
-    _ = driver.model.update(.mouse(Mouse(.left, at: place)))
+    let position = Position(x: pane.x + 3, y: pane.y + 3)
+    _ = driver.model.update(.mouse(Mouse(.left, at: position)))
     #expect(driver.model.replica == ReplicaID(2))
   }
 }

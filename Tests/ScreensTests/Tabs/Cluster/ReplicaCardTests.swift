@@ -46,8 +46,8 @@ import Testing
     #expect(
       driver.words(of: "R2").contains("VIEW-CHANGE v1 R1")
         && driver.words(of: "R2").contains("view-changes ●●○"))
-    let picture = driver.picture(80, 24)
-    #expect((3..<17).allSatisfy { picture[1, $0].style == Style(.frame) })
+    let screen = driver.render(80, 24)
+    #expect((3..<17).allSatisfy { screen[1, $0].style == Style(.frame) })
   }
 
   @Test func `a request has the same colour on every tab`() throws {
@@ -55,7 +55,7 @@ import Testing
     for tab in "CNDLQMBV" {
       if tab == "V" { driver.command("fire R1 view-change") }
       driver.press(.character(tab))
-      let coloured = driver.picture(100, 30).cells.filter {
+      let coloured = driver.render(100, 30).cells.filter {
         [.digestA, .digestB, .digestC, .digestD].contains($0.style.role)
       }
       #expect(Set(coloured.filter { $0.glyph == "B" }.map(\.style.role)) == [.digestB], "\(tab)")

@@ -27,7 +27,7 @@ import Testing
   /// Counts the STATUS messages sent and the responses to them.
   ///
   /// A broadcast counts once.
-  private func sent(_ history: History) -> (statuses: Int, answers: Int) {
+  private func statusTrafficCounts(_ history: History) -> (statuses: Int, answers: Int) {
     var (statuses, answers) = (0, 0)
     for step in 1...history.step {
       let traceEvents = history.traceEvents(of: step)
@@ -51,7 +51,7 @@ import Testing
     driver.press(.character("L"))
     // Keep only the ladder's rows, without the timeline below it.
     func rows() -> [String] {
-      driver.picture(120, 150).text.split(separator: "\n").map(String.init).filter {
+      driver.render(120, 150).text.split(separator: "\n").map(String.init).filter {
         $0.contains("│") && !$0.contains("├")
       }
     }
@@ -61,17 +61,17 @@ import Testing
         sum + (row.firstMatch(of: pattern).flatMap { Int($0.output.1) } ?? 0)
       }
     }
-    let (statuses, answers) = sent(driver.model.history)
+    let (statuses, answers) = statusTrafficCounts(driver.model.history)
     try #require(statuses > 3 && answers > 1)
     let folded = rows()
     // A single STATUS message is not collapsed.
-    let alone = folded.count { $0.contains(" STATUS v") }
-    #expect(count(#/ (\d+) STATUS(?: |,)/#) + alone == statuses, "\(folded)")
+    let uncollapsedCount = folded.count { $0.contains(" STATUS v") }
+    #expect(count(#/ (\d+) STATUS(?: |,)/#) + uncollapsedCount == statuses, "\(folded)")
     #expect(folded.contains { $0.contains("response") })
     driver.press(.character(";"))
-    let open = rows()
-    #expect(open.count { $0.contains(" STATUS v") } == statuses, "\(open)")
-    #expect(!open.contains { $0.contains("response") })
+    let expanded = rows()
+    #expect(expanded.count { $0.contains(" STATUS v") } == statuses, "\(expanded)")
+    #expect(!expanded.contains { $0.contains("response") })
     driver.press(.character(";"))
     #expect(rows() == folded)
   }
@@ -81,13 +81,15 @@ import Testing
     driver.press(.character("L"))
     for _ in 0..<100 {
       driver.press(.up)
-      let place = try #require(driver.model.ladder.selected)
-      let diagramRow = driver.model.seenOnLadder(200).first { $0.diagramRow.place == place }?
-        .diagramRow
+      let position = try #require(driver.model.ladder.selected)
+      let diagramRow = driver.model.visibleLadderRows(200).first {
+        $0.diagramRow.position == position
+      }?
+      .diagramRow
       guard case .folded? = diagramRow?.content else { continue }
       driver.press(.enter, .enter)
       #expect(!driver.model.display.foldsStatus && driver.model.tab == .ladder)
-      #expect(driver.model.ladder.selected == place)
+      #expect(driver.model.ladder.selected == position)
       return
     }
     Issue.record("no line was folded")
@@ -96,13 +98,13 @@ import Testing
   @Test func `a log collapses STATUS traffic, but lists responses that changed the state`() throws {
     var driver = try driver()
     driver.press(.character("3"), .character("z"))
-    let text = driver.picture(120, 120).text
+    let text = driver.render(120, 120).text
     #expect(text.contains(#/\d+ STATUS/#), "\(text)")
     #expect(!text.contains("resend timer\n"))
     // R3 accepted the resent messages, so they get lines of their own.
     #expect(text.contains("PRE-PREPARE"), "\(text)")
     driver.press(.character(";"))
-    let open = driver.picture(120, 120).text
-    #expect(open.split(separator: "\n").count { $0.contains("STATUS") } > 2, "\(open)")
+    let expanded = driver.render(120, 120).text
+    #expect(expanded.split(separator: "\n").count { $0.contains("STATUS") } > 2, "\(expanded)")
   }
 }

@@ -12,19 +12,19 @@ import Testing
     driver.press(.character("z"), .function(12))
     #expect(driver.model.display.isZoomed)
     for (columns, rows) in PictureTests.sizes + [(60, 18), (300, 100)] {
-      let text = driver.picture(columns, rows).text
+      let text = driver.render(columns, rows).text
       for other in [0, 2, 3] { #expect(driver.pane(of: ReplicaID(other), columns, rows) == nil) }
       #expect(text.contains("━ R1 ★") && text.contains("timers") && text.contains(#/x +(= )?ab/#))
       #expect(text.contains("accepts the result"))
     }
-    let text = driver.picture(160, 45).text
+    let text = driver.render(160, 45).text
     let replica = driver.model.world.replicas[1]
     for slot in replica.log.slots where slot.prePrepare != nil {
-      let have = slot.matchingPrepares(in: driver.model.world.settings)
+      let prepareCount = slot.matchingPrepares(in: driver.model.world.settings)
       let voters = slot.prepares.map(\.replica).sorted().map(\.description).joined(separator: " ")
-      #expect(text.contains("\(have) of 2 ") && text.contains(voters), "\(text)")
+      #expect(text.contains("\(prepareCount) of 2 ") && text.contains(voters), "\(text)")
     }
-    try expectGolden(driver.picture(80, 24), "zoom-replica-80x24")
+    try expectGolden(driver.render(80, 24), "zoom-replica-80x24")
     driver.press(.tab)
     #expect(driver.model.replica == ReplicaID(2) && driver.text.contains("━ R2 "))
     driver.press(.escape)
@@ -37,27 +37,27 @@ import Testing
     driver.press(.down, .character("w"), .character("z"), .function(12))
     let inFlight = driver.model.world.inFlight
     for (columns, rows) in PictureTests.sizes + [(60, 18)] {
-      var seen: Set<Int> = []
+      var listedIDs: Set<Int> = []
       driver.press(.up, times: inFlight.count)
       for _ in inFlight {
-        let lines = driver.picture(columns, rows).text.split(separator: "\n")
+        let lines = driver.render(columns, rows).text.split(separator: "\n")
         for envelope in inFlight {
           let row = lines.first {
             $0.contains("#\(envelope.id) ") && $0.hasPrefix("┃")
           }
           guard let row else { continue }
-          seen.insert(envelope.id)
+          listedIDs.insert(envelope.id)
           #expect(row.contains("\(envelope.from)►\(envelope.to)"))
           #expect(row.contains(envelope.message.kind.rawValue))
           #expect(!envelope.isHeld || row.contains("held"))
         }
         driver.press(.down)
       }
-      #expect(seen == Set(inFlight.map(\.id)), "\(columns)x\(rows)")
+      #expect(listedIDs == Set(inFlight.map(\.id)), "\(columns)x\(rows)")
     }
-    try expectGolden(driver.picture(80, 24), "zoom-messages-80x24")
+    try expectGolden(driver.render(80, 24), "zoom-messages-80x24")
     _ = driver.model.update(.resize(Size(columns: 80, rows: 24)))
-    let lines = driver.picture(80, 24).text.split(separator: "\n")
+    let lines = driver.render(80, 24).text.split(separator: "\n")
     let first = try #require(inFlight.first { e in lines.contains { $0.contains("#\(e.id) ") } })
     let y = try #require(lines.firstIndex { $0.contains("#\(first.id) ") })
     _ = driver.model.update(.mouse(Mouse(.left, at: Position(x: 8, y: y))))
@@ -72,13 +72,14 @@ import Testing
     #expect(!driver.model.display.isZoomed && driver.model.activeFilter?.text == "z")
   }
 
-  @Test func `zooming gives the Timeline and Ladder tabs more rows and still shows notices`() throws {
-    for page: Key in [.character("T"), .character("L")] {
+  @Test func `zooming gives the Timeline and Ladder tabs more rows and still shows notices`() throws
+  {
+    for tabKey: Key in [.character("T"), .character("L")] {
       var driver = try GoldenState.changing.driver()
-      driver.press(page)
+      driver.press(tabKey)
       let before = try #require(driver.region(of: "page", 80, 24))
       driver.press(.character("z"))
-      #expect(driver.text.told("press z or Esc to go back"))
+      #expect(driver.text.containsWords("press z or Esc to go back"))
       let after = try #require(driver.region(of: "page", 80, 24))
       #expect(after.rows > before.rows)
     }

@@ -55,7 +55,7 @@ import Testing
       diagram.span(of: $0, on: .time)
     }.map { $0.upperBound - $0.lowerBound }
     #expect(widths[2] > 5 * widths[0] && driver.words(of: "page").hasPrefix("0.00 s"))
-    try expectGolden(driver.picture(80, 24), "diagram-time-80x24")
+    try expectGolden(driver.render(80, 24), "diagram-time-80x24")
   }
 
   @Test func `the diagram distinguishes lost, rejected and conflicting messages`() throws {
@@ -63,12 +63,12 @@ import Testing
       "", "equivocate R0", "request bob append x b", "cut R1>R2", "run 200ms",
       "forge R0>R3 PREPARE v0 n1 A", "run 200ms")
     driver.type("D")
-    let picture = driver.picture(120, 36)
-    #expect(["conflict:", "⊘ = lost", "✗ = rejected"].allSatisfy { picture.text.contains($0) })
-    let roles = picture.cells.filter { Braille.block.contains($0.glyph.value) }.map(\.style.role)
+    let screen = driver.render(120, 36)
+    #expect(["conflict:", "⊘ = lost", "✗ = rejected"].allSatisfy { screen.text.contains($0) })
+    let roles = screen.cells.filter { Braille.block.contains($0.glyph.value) }.map(\.style.role)
     #expect(Set(roles).isSuperset(of: [.digestA, .digestB, .fault]))
     driver.type("i")
     #expect(!driver.words(of: "page").contains("?"))
-    try expectGolden(driver.picture(120, 36), "diagram-faults-120x36-ascii")
+    try expectGolden(driver.render(120, 36), "diagram-faults-120x36-ascii")
   }
 }

@@ -9,7 +9,9 @@ import Testing
     driver.expect("7 message delays")
   }
 
-  @Test func `the delay count includes the execution if an early retransmission arrives after it`() throws {
+  @Test func `the delay count includes the execution if an early retransmission arrives after it`()
+    throws
+  {
     var driver: ScreenDriver = try ScreenDriver(
       "", "step 1", "delay alice>* 800ms", "fire alice retry", "cut *>alice", "run 700ms",
       "heal *>alice", "run until alice/1 accepted")

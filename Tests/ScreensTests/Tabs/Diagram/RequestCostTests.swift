@@ -15,8 +15,9 @@ import Testing
     let name = RequestName(ClientID(0), Timestamp(timestamp))
     let cost = tracker.fullCost(of: name, upTo: driver.model.history.step)
     return [
-      cost.messageDelays ?? 0, cost.messages.total, cost.signatures.made, cost.signatures.checked,
-      cost.macs.made, cost.macs.checked,
+      cost.messageDelays ?? 0, cost.messages.total, cost.signatures.computed,
+      cost.signatures.verified,
+      cost.macs.computed, cost.macs.verified,
     ]
   }
 
@@ -45,8 +46,10 @@ import Testing
   @Test(arguments: [4, 7])
   func `a replica's authenticator has n - 1 MACs`(_ n: Int) throws {
     let history = try ScreenDriver("auth=macs n=\(n)", "run 900ms").model.history
-    let votes = history.traceEvents(in: 1...history.step).joined().compactMap(\.kind.copy?.message)
-      .filter { [.prePrepare, .prepare, .commit].contains($0.kind) }
+    let votes = history.traceEvents(in: 1...history.step).joined().compactMap(
+      \.kind.messageWithID?.message
+    )
+    .filter { [.prePrepare, .prepare, .commit].contains($0.kind) }
     #expect(Set(votes.map(\.macCount)) == [n - 1])
   }
 
@@ -58,41 +61,44 @@ import Testing
     #expect(counts(try ScreenDriver("", "drop #1", "cut alice>R0", "run 2s"))[0] == 6)
     // The full result is lost, so the client asks again and gets it from the last-reply tables.
     #expect(counts(try ScreenDriver("digest-replies=on", "cut R1>alice", "run 2s"))[0] == 7)
-    let changed = try ScreenDriver("", "crash R0", "run 5s")
-    #expect(changed.told("cost").first == "alice/1: delayed by a view change")
+    let afterViewChange = try ScreenDriver("", "crash R0", "run 5s")
+    #expect(afterViewChange.plainOutput("cost").first == "alice/1: delayed by a view change")
   }
 
-  @Test func `batched requests share their votes, and a duplicate costs only one more check`() throws {
+  @Test func `batched requests share their votes, and a duplicate costs only one more check`()
+    throws
+  {
     let batch = try ScreenDriver(
       "auth=macs batch=2 W=1 clients=3", "step 1", "request bob put y b", "request carol put z c",
       "run 2s")
-    #expect(batch.told("cost bob/1")[1].hasSuffix("votes shared by 2 requests"))
-    #expect(batch.told("cost bob/1")[2] == "  32 MACs made, 32 checked")
+    #expect(batch.plainOutput("cost bob/1")[1].hasSuffix("votes shared by 2 requests"))
+    #expect(batch.plainOutput("cost bob/1")[2] == "  32 MACs made, 32 checked")
     #expect(counts(try ScreenDriver("", "duplicate #1", "run 900ms")) == [5, 29, 13, 33, 0, 0])
   }
 
-  @Test func `a request's cost is shown on screen and in plain mode, also after going back`() throws {
+  @Test func `a request's cost is shown on screen and in plain mode, also after going back`() throws
+  {
     var driver = try ScreenDriver("auth=macs", "run 900ms")
     driver.type("D")
     #expect(driver.shows("5 message delays, 29 messages, 32 MACs made, 32 checked"))
-    #expect(driver.told("cost alice/1").last == "  32 MACs made, 32 checked")
-    #expect(driver.told("state R1").contains { $0.hasSuffix(" 5 message delays") })
+    #expect(driver.plainOutput("cost alice/1").last == "  32 MACs made, 32 checked")
+    #expect(driver.plainOutput("state R1").contains { $0.hasSuffix(" 5 message delays") })
     driver.command("goto 2")
     #expect(!driver.shows("delays"))
     #expect(
-      driver.told("cost") == [
+      driver.plainOutput("cost") == [
         "alice/1: not accepted yet",
         "  messages: 4 (1 REQUEST, 3 PRE-PREPARE, 0 PREPARE, 0 COMMIT, 0 REPLY)",
         "  7 MACs made, 1 checked",
       ])
-    #expect(driver.told("cost bob/1") == ["bob/1 has not been sent yet"])
-    #expect(driver.told("cost nobody/1") == ["expected cost [alice/1]"])
+    #expect(driver.plainOutput("cost bob/1") == ["bob/1 has not been sent yet"])
+    #expect(driver.plainOutput("cost nobody/1") == ["expected cost [alice/1]"])
   }
 }
 
 extension ScreenDriver {
   /// Returns the lines that plain mode prints for a command, without changing the model.
-  func told(_ line: String) -> [String] {
+  func plainOutput(_ line: String) -> [String] {
     var (copy, lines) = (model, [String]())
     _ = copy.handleLine(line) { lines.append($0) }
     return lines

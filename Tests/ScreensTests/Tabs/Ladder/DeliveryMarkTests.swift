@@ -8,7 +8,7 @@ import Testing
 
 @Suite struct `A message's delivery status has the same mark on every tab` {
   /// Scenarios that produce the different delivery outcomes of a vote.
-  static let stories: [[String]] = [
+  static let scenarios: [[String]] = [
     ["run 400ms"],
     ["misbehave R3 wrong-votes", "run 400ms"],
     ["delay R0>R3 150ms", "run 600ms"],
@@ -18,108 +18,114 @@ import Testing
     ["delay R1>R3 200ms", "crash R0", "request bob append x b", "run 4s"],
   ]
 
-  @Test(arguments: stories.indices)
+  @Test(arguments: scenarios.indices)
   func
     `a vote has the same mark in its recipient's log and on the Ladder and Quorums tabs`(
       _ index: Int
     ) throws
   {
     var driver = try ScreenDriver()
-    for line in Self.stories[index] { driver.command(line) }
+    for line in Self.scenarios[index] { driver.command(line) }
     // Turn off collapsing, so that each message has its own line.
     driver.press(.character(";"), .character("z"))
-    var seen: Set<String> = []
+    var marksSeen: Set<String> = []
     for step in 1...driver.model.history.end {
       driver.model.goTo(step: step)
-      for case .receive(let id, let message, _, .replica(let to), let finding) in driver.model
-        .history.recent.last?.map(\.kind) ?? []
+      for case .receive(let id, let message, _, .replica(let to), let result) in driver.model
+        .history.recentEvents.last?.map(\.kind) ?? []
       {
         let scene = Scene(driver.model)
         let line = ClusterDrawing(scene: scene).logLines(of: .replica(to), width: 40, atMost: 40)
           .first {
-            $0.message == id && $0.end != nil
+            $0.message == id && $0.verdictMark != nil
           }
-        let logged = try #require(line?.end?.text)
-        seen.insert(logged)
+        let logMark = try #require(line?.verdictMark?.text)
+        marksSeen.insert(logMark)
         // The ladder shows the mark at the head of the message's arrow.
-        let sheet = driver.model.ladderDrawing.wholeLadder
-        let inFlight = Dictionary(driver.model.world.inFlight.map { ($0.id, $0) }) { one, _ in one }
-        for diagramRow in sheet.diagramRows {
+        let diagram = driver.model.ladderDrawing.wholeLadder
+        let inFlight = Dictionary(driver.model.world.inFlight.map { ($0.id, $0) }) { first, _ in
+          first
+        }
+        for diagramRow in diagram.diagramRows {
           for copy in diagramRow.copies where copy.id == id {
-            let outcome = sheet.pieces.outcome(of: copy, diagramRow, upTo: step, inFlight: inFlight)
-            #expect(text(scene.glyph(of: outcome.fate)) == logged, "#\(id) at step \(step)")
+            let outcome = diagram.chunks.outcome(
+              of: copy, diagramRow, upTo: step, inFlight: inFlight)
+            #expect(text(scene.glyph(of: outcome.category)) == logMark, "#\(id) at step \(step)")
           }
         }
         let votes: [VoteKind] = [.prepare, .commit]
         guard let kind = votes.first(where: { $0.message == message.kind }),
           let n = message.sequence,
-          case .replica(let sender) = message.author, finding.verdict != .nothingNew
+          case .replica(let sender) = message.author, result.verdict != .nothingNew
         else { continue }
-        if finding.verdict == .accepted {
+        if result.verdict == .accepted {
           let before = driver.model.history.world(at: step - 1)
           let slot = before.replicas[to.index].log[n]
           let hadEnough =
             kind == .prepare
             ? slot?.matchingPrepares(in: before.settings) ?? 0 >= before.settings.needs.prepares
             : slot?.matchingCommits() ?? 0 >= before.settings.needs.quorum
-          #expect(logged == (hadEnough ? "≡" : "✓"), "#\(id) at step \(step)")
+          #expect(logMark == (hadEnough ? "≡" : "✓"), "#\(id) at step \(step)")
         }
-        let strays = driver.model.history.traceEvents(in: 1...step).joined()
-        let table = QuorumTable(n, in: driver.model.world, strays: Array(strays))
+        let events = driver.model.history.traceEvents(in: 1...step).joined()
+        let table = QuorumTable(n, in: driver.model.world, strays: Array(events))
         guard let voteStatus = table.voteStatus(.vote(kind, sender), at: to),
           voteStatus.digest == message.digest, voteStatus.view == message.view
         else { continue }
         #expect(
-          text(driver.model.quorumsDrawing.glyph(voteStatus)) == logged,
+          text(driver.model.quorumsDrawing.glyph(voteStatus)) == logMark,
           "#\(id) at step \(step): \(voteStatus.state)")
       }
     }
-    #expect(seen.contains("✓"))
-    if index == 0 { #expect(seen.contains("≡")) }
+    #expect(marksSeen.contains("✓"))
+    if index == 0 { #expect(marksSeen.contains("≡")) }
   }
 
   @Test
-  func `no two delivery marks look alike`()
-  {
+  func `no two delivery marks look alike`() {
     let shapes = ["►▶▸▹▻‣>", "◄◀◂◃◅<", "○◦◯o", "●•∙", "✗✘×xX", "✓✔√", "■▪◼", "◇◊"]
     for glyphs in [Glyphs.unicode, .ascii] {
       let marks = glyphs.delivery
-      let fates = [
-        marks.counts, marks.kept, marks.late, marks.refused, marks.lost, marks.withheld, marks.held,
-        marks.comingRight, marks.comingLeft, marks.unknown,
+      let statusMarks = [
+        marks.counted, marks.kept, marks.late, marks.refused, marks.lost, marks.withheld,
+        marks.held,
+        marks.inFlightRight, marks.inFlightLeft, marks.unknown,
       ].map { Character($0) }
-      #expect(Set(fates).count == fates.count)
-      for shape in shapes { #expect(fates.count { shape.contains($0) } <= 1, "\(shape)") }
+      #expect(Set(statusMarks).count == statusMarks.count)
+      for shape in shapes { #expect(statusMarks.count { shape.contains($0) } <= 1, "\(shape)") }
     }
   }
 
   @Test
-  func `a message stored for a later view gets its final ladder mark once it is processed`() throws {
+  func `a message stored for a later view gets its final ladder mark once it is processed`() throws
+  {
     var driver = try ScreenDriver()
     // R3 receives votes for view 1 before its delayed NEW-VIEW.
     for line in [
       "run 400ms", "crash R0", "request bob append x b", "delay R1>R3 90ms", "run 5s",
     ] { driver.command(line) }
-    var judged = 0
+    var deferredCount = 0
     for step in 1...driver.model.history.end {
-      for case .observed(.replica(let replica), .judgedLater(let message, let finding)) in driver
+      for case .observed(.replica(let replica), .judgedLater(let message, let result)) in driver
         .model.history
         .traceEvents(in: step...step).joined().map(\.kind)
       {
-        judged += 1
-        for moment in [step - 1, step, driver.model.history.end] {
-          var then = driver
-          then.model.goTo(step: moment)
-          then.press(.character("L"))
-          let outcomes = then.model.seenOnLadder(200).flatMap { diagramRow, outcomes in
+        deferredCount += 1
+        for shownStep in [step - 1, step, driver.model.history.end] {
+          var driverAtStep = driver
+          driverAtStep.model.goTo(step: shownStep)
+          driverAtStep.press(.character("L"))
+          let outcomes = driverAtStep.model.visibleLadderRows(200).flatMap { diagramRow, outcomes in
             zip(diagramRow.copies, outcomes).filter {
               diagramRow.message == message && $0.0.to == .replica(replica)
-            }.map(\.1.fate)
+            }.map(\.1.category)
           }
-          #expect(outcomes.contains(moment < step ? .kept : finding.mark), "\(moment): \(outcomes)")
+          #expect(
+            outcomes.contains(shownStep < step ? .kept : result.deliveryCategory),
+            "\(shownStep): \(outcomes)")
         }
       }
     }
-    #expect(judged > 0)
+    #expect(deferredCount > 0)
   }
 }

@@ -9,7 +9,7 @@ import Testing
 @Suite("Pictures of the ladder") struct LadderPictureTests {
   /// Returns a driver in which messages are lost, held, duplicated, delayed, rejected and
   /// reordered.
-  static func troubled() throws -> ScreenDriver {
+  static func driverWithFaults() throws -> ScreenDriver {
     var driver = try ScreenDriver()
     driver.press(.step, times: 6)
     driver.command("delay R0>R3 120ms")
@@ -24,43 +24,44 @@ import Testing
   }
 
   @Test func `the ladder with many kinds of message fault matches its golden files`() throws {
-    var driver = try Self.troubled()
+    var driver = try Self.driverWithFaults()
     driver.press(.character("L"))
-    try expectGolden(driver.picture(80, 24), "ladder-troubled-80x24")
+    try expectGolden(driver.render(80, 24), "ladder-troubled-80x24")
     driver.press(.up, times: 4)
-    try expectGolden(driver.picture(100, 28), "ladder-selected-100x28")
+    try expectGolden(driver.render(100, 28), "ladder-selected-100x28")
     driver.press(.character("i"))
-    try expectGolden(driver.picture(64, 20), "ladder-troubled-64x20-ascii")
+    try expectGolden(driver.render(64, 20), "ladder-troubled-64x20-ascii")
   }
 
   @Test(arguments: [12, 120])
-  func `the selected ladder row shows its full timestamp, even late in a run`(_ seconds: Int) throws {
+  func `the selected ladder row shows its full timestamp, even late in a run`(_ seconds: Int) throws
+  {
     var driver = try ScreenDriver()
     driver.command("load 300ms")
     driver.command("run \(seconds)s")
     driver.press(.character("L"), .up, .up)
-    let place = try #require(driver.model.ladder.selected)
-    let sheet = driver.model.ladderDrawing.visibleSequenceDiagram(9)
-    let diagramRow = try #require(sheet.diagramRows.first { $0.place == place })
+    let position = try #require(driver.model.ladder.selected)
+    let diagram = driver.model.ladderDrawing.visibleSequenceDiagram(9)
+    let diagramRow = try #require(diagram.diagramRows.first { $0.position == position })
     let time = diagramRow.time.rounded
     #expect(
       time.columns >= 5 && driver.text.split(separator: "\n").contains { $0.contains("\(time)►") })
   }
 
   @Test func `the ladder's filter window and filtered rows match their golden files`() throws {
-    var driver = try Self.troubled()
+    var driver = try Self.driverWithFaults()
     driver.press(.character("L"), .character("/"))
     driver.press(.down, .right, .down, .down, .down, .down, .down, .enter)
-    try expectGolden(driver.picture(100, 28), "ladder-filter-100x28")
+    try expectGolden(driver.render(100, 28), "ladder-filter-100x28")
     driver.press(.escape)
-    try expectGolden(driver.picture(80, 24), "ladder-only-80x24")
+    try expectGolden(driver.render(80, 24), "ladder-only-80x24")
   }
 
   @Test func `the ladder with 13 replicas on small screens matches its golden files`() throws {
     var driver = try ScreenDriver(replicas: 13)
     driver.press(.step, times: 40)
     driver.press(.character("L"))
-    try expectGolden(driver.picture(80, 24), "ladder-13-80x24")
-    try expectGolden(driver.picture(64, 20), "ladder-13-64x20")
+    try expectGolden(driver.render(80, 24), "ladder-13-80x24")
+    try expectGolden(driver.render(64, 20), "ladder-13-64x20")
   }
 }

@@ -8,15 +8,17 @@ import Testing
 
 @Suite struct `The Ladder tab` {
   /// Selects every ladder row from the newest to the oldest, and returns the rows in that order.
-  private func climb(_ driver: inout ScreenDriver) -> [SequenceDiagramRow] {
-    var climbed: [SequenceDiagramRow] = []
+  private func selectEveryRow(_ driver: inout ScreenDriver) -> [SequenceDiagramRow] {
+    var selectedRows: [SequenceDiagramRow] = []
     while true {
       driver.press(.up)
-      guard driver.model.notice == nil, let place = driver.model.ladder.selected,
-        let diagramRow = driver.model.seenOnLadder(9).first(where: { $0.diagramRow.place == place }
+      guard driver.model.notice == nil, let position = driver.model.ladder.selected,
+        let diagramRow = driver.model.visibleLadderRows(9).first(where: {
+          $0.diagramRow.position == position
+        }
         )?.diagramRow
-      else { return climbed }
-      climbed.append(diagramRow)
+      else { return selectedRows }
+      selectedRows.append(diagramRow)
     }
   }
 
@@ -28,19 +30,26 @@ import Testing
   }
 
   /// Checks the visible ladder rows against the outcomes found by scanning the whole trace.
-  private func compare(
-    _ model: Model, _ facts: [Int: SequenceDiagramFuzzer.Fact], rows: Int = 40, _ seed: UInt64
+  private func expectVisibleRowsMatch(
+    _ model: Model, _ expectedDeliveries: [Int: SequenceDiagramFuzzer.ExpectedDelivery],
+    rows: Int = 40, _ seed: UInt64
   ) {
-    for (diagramRow, outcomes) in model.seenOnLadder(rows) {
+    for (diagramRow, outcomes) in model.visibleLadderRows(rows) {
       for (copy, outcome) in zip(diagramRow.copies, outcomes) {
-        let fact = facts[copy.id]
+        let expected = expectedDeliveries[copy.id]
         #expect(
-          outcome.fate == fact?.fate && copy.to == fact?.to && diagramRow.from == fact?.from
-            && diagramRow.message == fact?.message,
-          "seed \(seed): #\(copy.id) \(outcome.fate), really \(fact?.description ?? "unknown")")
-        #expect(outcome.isOvertaken == fact?.isOvertaken, "seed \(seed): #\(copy.id)")
-        if outcome.fate.isLast { #expect(outcome.time == fact?.time, "seed \(seed): #\(copy.id)") }
-        if case .repeated(_, let other) = diagramRow.content { #expect(fact?.repeats == other) }
+          outcome.category == expected?.status && copy.to == expected?.to
+            && diagramRow.from == expected?.from
+            && diagramRow.message == expected?.message,
+          "seed \(seed): #\(copy.id) \(outcome.category), really \(expected?.description ?? "unknown")"
+        )
+        #expect(outcome.isOvertaken == expected?.isOvertaken, "seed \(seed): #\(copy.id)")
+        if outcome.category.isFinal {
+          #expect(outcome.time == expected?.time, "seed \(seed): #\(copy.id)")
+        }
+        if case .duplicate(_, let original) = diagramRow.content {
+          #expect(expected?.originalID == original)
+        }
       }
     }
   }
@@ -54,24 +63,29 @@ import Testing
     // Seed 1 runs long enough to span more than one chunk of the history.
     let fuzzer = try SequenceDiagramFuzzer(seed: seed, steps: seed == 1 ? 1_100 : 250)
     var driver = try driver(fuzzer.history)
-    let facts = SequenceDiagramFuzzer.facts(of: fuzzer.history)
-    let diagramRows = climb(&driver)
+    let expectedDeliveries = SequenceDiagramFuzzer.expectedDeliveries(of: fuzzer.history)
+    let diagramRows = selectEveryRow(&driver)
     let copies = diagramRows.flatMap { $0.copies.map(\.id) }
-    #expect(copies.count == facts.count && Set(copies) == Set(facts.keys), "seed \(seed)")
-    #expect(zip(diagramRows, diagramRows.dropFirst()).allSatisfy { $0.place > $1.place })
+    #expect(
+      copies.count == expectedDeliveries.count && Set(copies) == Set(expectedDeliveries.keys),
+      "seed \(seed)")
+    #expect(zip(diagramRows, diagramRows.dropFirst()).allSatisfy { $0.position > $1.position })
     // Check the rows one screenful at a time, from the top.
-    var seen: Set<Int> = []
+    var shownIDs: Set<Int> = []
     while driver.model.ladder.selected != nil {
-      compare(driver.model, facts, seed)
-      seen.formUnion(driver.model.seenOnLadder(40).flatMap { $0.diagramRow.copies.map(\.id) })
+      expectVisibleRowsMatch(driver.model, expectedDeliveries, seed)
+      shownIDs.formUnion(
+        driver.model.visibleLadderRows(40).flatMap { $0.diagramRow.copies.map(\.id) })
       for _ in 0..<20 where driver.model.ladder.selected != nil { driver.press(.down) }
     }
-    #expect(seen == Set(facts.keys), "seed \(seed)")
+    #expect(shownIDs == Set(expectedDeliveries.keys), "seed \(seed)")
     guard seed == 1 else { return }
     // The run must include counted, lost, late, overtaken and duplicated messages.
-    let fates = Set(facts.values.map(\.fate))
-    #expect(fates.isSuperset(of: [.counts, .lost, .late]), "seed \(seed): \(fates)")
-    #expect(facts.values.contains { $0.isOvertaken } && facts.values.contains { $0.repeats != nil })
+    let statuses = Set(expectedDeliveries.values.map(\.status))
+    #expect(statuses.isSuperset(of: [.counted, .lost, .late]), "seed \(seed): \(statuses)")
+    #expect(
+      expectedDeliveries.values.contains { $0.isOvertaken }
+        && expectedDeliveries.values.contains { $0.originalID != nil })
   }
 
   @Test
@@ -88,10 +102,11 @@ import Testing
         case 4: driver.press(.character("o"))
         default: driver.press(.step, times: 4)
         }
-        compare(driver.model, SequenceDiagramFuzzer.facts(of: driver.model.history), seed)
+        expectVisibleRowsMatch(
+          driver.model, SequenceDiagramFuzzer.expectedDeliveries(of: driver.model.history), seed)
         #expect(
-          driver.model.seenOnLadder(40).allSatisfy {
-            $0.diagramRow.place.step <= driver.model.world.step
+          driver.model.visibleLadderRows(40).allSatisfy {
+            $0.diagramRow.position.step <= driver.model.world.step
           })
       }
     }
@@ -106,27 +121,28 @@ import Testing
     driver.press(.character("C"))
     driver.command("goto 3000")
     driver.press(.character("L"))
-    #expect(driver.model.ladder.cache.pieces.count <= LadderRows.budget)
+    #expect(driver.model.ladder.cache.chunks.count <= LadderRows.chunksPerInput)
     driver.command("goto 7000")
-    #expect(driver.model.ladder.cache.pieces.count <= 2 * LadderRows.budget)
-    compare(driver.model, SequenceDiagramFuzzer.facts(of: driver.model.history), 9)
+    #expect(driver.model.ladder.cache.chunks.count <= 2 * LadderRows.chunksPerInput)
+    expectVisibleRowsMatch(
+      driver.model, SequenceDiagramFuzzer.expectedDeliveries(of: driver.model.history), 9)
     driver.press(.character("/"), .down, .right, .escape)
-    var known = driver.model.ladder.cache.pieces.count
+    var previousChunkCount = driver.model.ladder.cache.chunks.count
     var ticks = 0
     while driver.model.ladder.isLookingUp {
       #expect(driver.model.tickInterval != nil)
       _ = driver.model.update(.tick)
-      let now = driver.model.ladder.cache.pieces.count
-      #expect(now <= known + LadderRows.budget)
-      (known, ticks) = (now, ticks + 1)
+      let chunkCount = driver.model.ladder.cache.chunks.count
+      #expect(chunkCount <= previousChunkCount + LadderRows.chunksPerInput)
+      (previousChunkCount, ticks) = (chunkCount, ticks + 1)
       if ticks > 10 { break }
     }
     // No more ticks are requested once the lookup is complete.
     #expect(!driver.model.ladder.isLookingUp && driver.model.tickInterval == nil)
-    var whole = SequenceDiagramChunk(from: 1)
-    driver.model.history.visit(1...7_000) { whole.append($0) }
+    var referenceChunk = SequenceDiagramChunk(from: 1)
+    driver.model.history.visit(1...7_000) { referenceChunk.append($0) }
     let filter = driver.model.ladder.filter
-    #expect(driver.model.ladder.count == whole.diagramRows.count { filter.matches($0) })
+    #expect(driver.model.ladder.count == referenceChunk.diagramRows.count { filter.matches($0) })
     #expect(driver.model.ladder.count ?? 0 > 0)
   }
 
@@ -134,34 +150,34 @@ import Testing
   func `a ladder filter shows and counts the same rows as a linear search`() throws {
     let fuzzer = try SequenceDiagramFuzzer(seed: 7, steps: 1_050)
     var driver = try driver(fuzzer.history)
-    let all = climb(&driver)
+    let allRows = selectEveryRow(&driver)
     driver.press(.escape)
     func expectOnly(_ matches: (SequenceDiagramRow) -> Bool) {
-      let wanted = all.filter(matches)
+      let expectedRows = allRows.filter(matches)
       for _ in 0..<20 where driver.model.ladder.isLookingUp { _ = driver.model.update(.tick) }
-      #expect(driver.model.ladder.count == wanted.count && !wanted.isEmpty)
-      #expect(climb(&driver).map(\.place) == wanted.map(\.place))
+      #expect(driver.model.ladder.count == expectedRows.count && !expectedRows.isEmpty)
+      #expect(selectEveryRow(&driver).map(\.position) == expectedRows.map(\.position))
       driver.press(.escape)
     }
     func choose(_ line: LadderFilterLine, _ key: Key = .enter) throws {
-      let place = try #require(driver.model.ladderFilterLines.firstIndex(of: line))
+      let position = try #require(driver.model.ladderFilterLines.firstIndex(of: line))
       driver.press(.character("/"), .home)
-      driver.press(.down, times: place)
+      driver.press(.down, times: position)
       driver.press(key, .escape)
     }
     try choose(.kind(.message(.prepare)))
     expectOnly { $0.message?.kind == .prepare }
     try choose(.kind(.message(.commit)))
     expectOnly { $0.message?.kind == .prepare || $0.message?.kind == .commit }
-    let three = Principal.replica(ReplicaID(3))
-    try choose(.place(three))
+    let replica3 = Principal.replica(ReplicaID(3))
+    try choose(.node(replica3))
     try choose(.sequence, .right)
     try choose(.sequence, .right)
     #expect(driver.model.ladder.filter.text(in: .pbft) == "PREPARE, COMMIT for seq 2 at R3")
     expectOnly { diagramRow in
       (diagramRow.message?.kind == .prepare || diagramRow.message?.kind == .commit)
         && diagramRow.message?.sequence?.number == 2
-        && (diagramRow.from == three || diagramRow.copies.contains { $0.to == three })
+        && (diagramRow.from == replica3 || diagramRow.copies.contains { $0.to == replica3 })
     }
     #expect(driver.shows("only PREPARE, COMMIT for seq 2 at R3: "))
     try choose(.everything)
@@ -175,11 +191,12 @@ import Testing
     expectOnly { $0.message == nil }
   }
 
-  @Test func `the ladder filter rejects an unassigned sequence number and gives the reason`() throws {
+  @Test func `the ladder filter rejects an unassigned sequence number and gives the reason`() throws
+  {
     var driver = try GoldenState.changed.driver()
     driver.press(.character("L"), .character("/"), .down)
     driver.press(.left)
-    #expect(driver.model.notice?.isRefusal == true && driver.model.ladder.filter.sequence == nil)
+    #expect(driver.model.notice?.isError == true && driver.model.ladder.filter.sequence == nil)
     driver.press(.right, times: 3)
     #expect(driver.model.ladder.filter.sequence?.number == 2)
     #expect(driver.model.notice?.text == "no sequence number has been assigned above seq 2")
@@ -198,19 +215,20 @@ import Testing
     var driver = try GoldenState.request.driver()
     driver.press(.character("L"))
     driver.press(.up, times: 3)
-    let place = try #require(driver.model.ladder.selected)
+    let position = try #require(driver.model.ladder.selected)
     for key: Key in [.right, .right, .left, .right, .character("]")] {
       driver.press(key)
-      #expect(driver.model.ladder.selected == place)
-      let sheet = driver.model.ladderDrawing.visibleSequenceDiagram(9)
-      #expect(sheet.selected == place && sheet.diagramRows.contains { $0.place == place })
+      #expect(driver.model.ladder.selected == position)
+      let diagram = driver.model.ladderDrawing.visibleSequenceDiagram(9)
+      #expect(
+        diagram.selected == position && diagram.diagramRows.contains { $0.position == position })
     }
     driver.press(.down, times: 40)
     #expect(driver.model.ladder.selected == nil)
     driver.press(.step, times: 5)
-    let newest = driver.model.seenOnLadder(5).last?.diagramRow
+    let newest = driver.model.visibleLadderRows(5).last?.diagramRow
     let last = driver.model.ladderDrawing.wholeLadder.diagramRows.last
-    #expect(newest?.place == last?.place && newest != nil)
+    #expect(newest?.position == last?.position && newest != nil)
   }
 
   @Test
@@ -219,11 +237,11 @@ import Testing
     _ = driver.model.update(.resize(Size(columns: 100, rows: 28)))
     driver.press(.character("L"))
     let inFlight = driver.model.world.inFlight.map(\.id)
-    let row = driver.model.seenOnLadder(9).last {
+    let row = driver.model.visibleLadderRows(9).last {
       $0.diagramRow.copies.contains { inFlight.contains($0.id) }
     }
     let diagramRow = try #require(row?.diagramRow)
-    driver.model.tabs[LadderTab.self].rows.selected = diagramRow.place
+    driver.model.tabs[LadderTab.self].rows.selected = diagramRow.position
     driver.press(.character("t"), .character("M"))
     #expect(driver.model.tab == .message)
     #expect(
@@ -231,18 +249,20 @@ import Testing
     driver.press(.escape)
     #expect(driver.model.tab == .ladder)
     // Click every "►" and "○" on the screen.
-    let picture = driver.picture(100, 28)
+    let screen = driver.render(100, 28)
     var clicked = 0
     for y in 0..<28 {
-      for x in 0..<100 where picture[x, y].glyph == "►" || picture[x, y].glyph == "○" {
-        var other = driver
-        _ = other.model.update(.mouse(Mouse(.left, at: Position(x: x, y: y))))
-        guard case .copy(let copy) = other.model.selection, let id = copy.id else { continue }
+      for x in 0..<100 where screen[x, y].glyph == "►" || screen[x, y].glyph == "○" {
+        var clickedDriver = driver
+        _ = clickedDriver.model.update(.mouse(Mouse(.left, at: Position(x: x, y: y))))
+        guard case .copy(let copy) = clickedDriver.model.selection, let id = copy.id else {
+          continue
+        }
         clicked += 1
-        let seen = driver.model.seenOnLadder(20).first {
+        let visibleRow = driver.model.visibleLadderRows(20).first {
           $0.diagramRow.copies.contains { $0.id == id }
         }
-        #expect(seen != nil)
+        #expect(visibleRow != nil)
       }
     }
     #expect(clicked > 0)
@@ -254,8 +274,10 @@ import Testing
       var model = try ScreenDriver().model
       model.preferences.glyphs = glyphs
       let scene = Scene(model)
-      for isRight in [true, false] {
-        let heads = DeliveryStatus.Category.allCases.map { scene.glyph(of: $0, isRight: isRight) }
+      for pointsRight in [true, false] {
+        let heads = DeliveryStatus.Category.allCases.map {
+          scene.glyph(of: $0, isRight: pointsRight)
+        }
         #expect(Set(heads).count == heads.count)
       }
       let marks = LadderDrawing(scene: scene, tab: LadderTab()).ladderMarks
@@ -274,21 +296,21 @@ import Testing
       let fuzzer = try SequenceDiagramFuzzer(seed: 8, replicas: count, steps: 120)
       var driver = try driver(fuzzer.history)
       for columns in [60, 64, 72, 80, 100, 160, 300] {
-        let places = LadderLayout(
+        let layout = LadderLayout(
           Region(x: 0, y: 0, columns: columns, rows: 20), hasHeading: false)
         let lanes = driver.model.ladderDrawing.ladderLanes(
-          places.rows, driver.model.ladderDrawing.visibleSequenceDiagram(20).diagramRows)
+          layout.rows, driver.model.ladderDrawing.visibleSequenceDiagram(20).diagramRows)
         let columnsOfLanes = lanes.owners.indices.map { lanes.x($0) }
         #expect(zip(columnsOfLanes, columnsOfLanes.dropFirst()).allSatisfy { $1 - $0 >= 2 })
         #expect(columnsOfLanes[0] >= 7 && (columnsOfLanes.last ?? 0) < lanes.labels.x)
         #expect(lanes.labels.columns >= 8, "\(count) at \(columns)")
         // The heading row names every replica.
-        let picture = driver.picture(columns, 24)
-        let heads = picture.lines(of: picture.region)[2]
-        for replica in 0..<count { #expect(heads.contains("\(replica)"), "\(heads)") }
+        let screen = driver.render(columns, 24)
+        let headingRow = screen.lines(of: screen.region)[2]
+        for replica in 0..<count { #expect(headingRow.contains("\(replica)"), "\(headingRow)") }
         driver.press(.character("i"))
-        let plain = driver.picture(columns, 24).text
-        #expect(plain.unicodeScalars.allSatisfy { $0.isASCII })
+        let asciiText = driver.render(columns, 24).text
+        #expect(asciiText.unicodeScalars.allSatisfy { $0.isASCII })
         driver.press(.character("i"))
       }
     }

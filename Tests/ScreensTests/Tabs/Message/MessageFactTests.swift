@@ -7,22 +7,26 @@ import Testing
 /// Tests that the Message tab agrees with the trace.
 extension MessageTabTests {
   @Test(arguments: [("", "valid under R1's key"), ("as R3", "invalid under R3's key")])
-  func `the Message tab shows the signature, the public key and the verification result`(claim: String, result: String) throws {
+  func `the Message tab shows the signature, the public key and the verification result`(
+    claim: String, result: String
+  ) throws {
     var driver = try ScreenDriver()
     driver.model = Model(history: History(Configuration(scheme: .ed25519)))
     driver.command("forge R1>R2 \(claim) COMMIT v0 n1 null")
     driver.press(.character("M"))
-    let text = driver.picture(200, 50).text
+    let text = driver.render(200, 50).text
     let check = try #require(
       driver.model.world.inFlight[0].message.signatureCheck(in: KeyDirectory(seed: 1)))
-    #expect(text.told("result \(result)"), "\(text)")
+    #expect(text.containsWords("result \(result)"), "\(text)")
     for (label, bytes) in [("public key", check.publicKey), ("signature", check.signature)] {
       let start = bytes.prefix(8).map { String(256 + Int($0), radix: 16).dropFirst() }.joined()
-      #expect(text.told("\(label) \(start)"), "\(text)")
+      #expect(text.containsWords("\(label) \(start)"), "\(text)")
     }
   }
 
-  @Test(arguments: 1...6) func `the Message tab's rows match the trace in random runs`(_ seed: UInt64) throws {
+  @Test(arguments: 1...6) func `the Message tab's rows match the trace in random runs`(
+    _ seed: UInt64
+  ) throws {
     var random = SplitMix64(seed)
     var driver = try ScreenDriver()
     let commands = [
@@ -34,20 +38,20 @@ extension MessageTabTests {
       driver.command(commands[Int(random.next() % UInt64(commands.count))])
       driver.press(.escape)
     }
-    let all = driver.model.history.traceEvents(in: 1...max(driver.model.history.end, 1)).joined()
+    let events = driver.model.history.traceEvents(in: 1...max(driver.model.history.end, 1)).joined()
     driver.press(.character("C"), .character("M"))
     for _ in 0..<24 {
       driver.press(random.next() % 3 == 0 ? .down : .up)
       let id = try #require(driver.model.messageTab.id)
-      let text = driver.picture(160, 45).text
+      let text = driver.render(160, 45).text
       let row = try #require(
         text.split(separator: "\n").first { $0.contains("►#\(id) ") }, "seed \(seed)\n\(text)")
-      for traceEvent in all {
-        switch traceEvent.kind.ofEither {
-        case .receive(id, _, _, let to, let finding):
+      for traceEvent in events {
+        switch traceEvent.kind.unwrappingTwin {
+        case .receive(id, _, _, let to, let result):
           #expect(row.contains("arrived") && row.contains("\(to)"), "seed \(seed): \(row)")
-          #expect(row.contains(finding.verdict.label), "seed \(seed): \(row)")
-          #expect(row.contains(finding.rule.name), "seed \(seed): \(row)")
+          #expect(row.contains(result.verdict.label), "seed \(seed): \(row)")
+          #expect(row.contains(result.rule.name), "seed \(seed): \(row)")
         case .drop(id, _, _, let to, let loss):
           let word = loss == .withheld ? "withheld" : "lost"
           #expect(row.contains(word) && row.contains("\(to)"), "seed \(seed): \(row)")
@@ -59,7 +63,7 @@ extension MessageTabTests {
         #expect(driver.model.cursor.message == id)
       }
       for (columns, rows) in [(60, 18), (80, 24), (300, 100)] {
-        let text = driver.picture(columns, rows).text
+        let text = driver.render(columns, rows).text
         #expect(text.contains("►#\(id) "), "seed \(seed) at \(columns)x\(rows)\n\(text)")
       }
     }
@@ -73,22 +77,22 @@ extension MessageTabTests {
       driver.command(line)
     }
     driver.command("run 1s")
-    var seen: Set<String> = []
+    var kindsSeen: Set<String> = []
     driver.press(.character("M"))
     for _ in 0..<160 {
       driver.press(.up)
-      let row = driver.picture(160, 24).text.split(separator: "\n")[2]
+      let row = driver.render(160, 24).text.split(separator: "\n")[2]
       let kind = Message.Kind.allCases.first { row.contains(" \($0.rawValue) ") }
       #expect(kind != nil, "\(row)")
-      guard let kind, seen.insert(kind.rawValue).inserted else { continue }
+      guard let kind, kindsSeen.insert(kind.rawValue).inserted else { continue }
       for columns in stride(from: 60, through: 200, by: 35) {
         for rows in stride(from: 18, through: 60, by: 9) {
-          let text = driver.picture(columns, rows).text
+          let text = driver.render(columns, rows).text
           #expect(
             text.contains(kind.rawValue) && text.contains(#/[Ww]aiting/#), "\(columns)x\(rows)")
         }
       }
     }
-    #expect(seen.count >= 4, "\(seen)")
+    #expect(kindsSeen.count >= 4, "\(kindsSeen)")
   }
 }

@@ -10,12 +10,12 @@ import Testing
 
   private func expectGoldens(_ driver: ScreenDriver, _ name: String) throws {
     for (columns, rows) in Self.sizes.dropLast() {
-      try expectGolden(driver.picture(columns, rows), "\(name)-\(columns)x\(rows)")
+      try expectGolden(driver.render(columns, rows), "\(name)-\(columns)x\(rows)")
     }
   }
 
   /// Returns a driver that shows an equivocating primary's PRE-PREPARE on the Message tab.
-  static func twoStories() throws -> ScreenDriver {
+  static func conflictingPrePrepares() throws -> ScreenDriver {
     var driver = try ScreenDriver(request: false)
     driver.command("equivocate R0")
     driver.command("request alice append x a")
@@ -34,30 +34,32 @@ import Testing
   }
 
   /// Returns a driver that shows an in-flight COMMIT that R3 forged in R2's name.
-  static func forged() throws -> ScreenDriver {
+  static func forgedCommit() throws -> ScreenDriver {
     var driver = try GoldenState.request.driver()
     driver.command("forge R3>R1 as R2 COMMIT v0 n1 a")
     try driver.open(driver.model.world.copiesSent)
     return driver
   }
 
-  @Test func `the Message tab shows both versions of an equivocating primary's PRE-PREPARE`() throws {
-    var driver = try Self.twoStories()
+  @Test func `the Message tab shows both versions of an equivocating primary's PRE-PREPARE`() throws
+  {
+    var driver = try Self.conflictingPrePrepares()
     #expect(driver.shows("2 versions") && driver.shows("digest A") && driver.shows("digest B"))
     try expectGoldens(driver, "message-two-stories")
     driver.press(.character("i"))
-    let ascii = driver.picture(80, 24)
+    let ascii = driver.render(80, 24)
     #expect(ascii.isASCII)
     try expectGolden(ascii, "message-two-stories-80x24-ascii")
     // Select the conflicting copy; the tab lists each field in which it differs.
     driver.press(.character("i"), .down, .down)
-    let text = driver.picture(160, 45).text
+    let text = driver.render(160, 45).text
     #expect(text.contains("≠ d digest: B here, but A for R1, R2"), "\(text)")
   }
 
-  @Test func `the Message tab expands a NEW-VIEW's sets V and O, and scrolls through them`() throws {
+  @Test func `the Message tab expands a NEW-VIEW's sets V and O, and scrolls through them`() throws
+  {
     var driver = try Self.newView()
-    let text = driver.picture(160, 60).text
+    let text = driver.render(160, 60).text
     #expect(text.contains("NEW-VIEW v1") && text.contains(#/V (R\d) +\1's VIEW-CHANGE/#))
     #expect(text.contains("PRE-PREPARE from R0, PREPAREs from"), "\(text)")
     try expectGoldens(driver, "message-new-view")
@@ -74,12 +76,12 @@ import Testing
   }
 
   @Test func `the Message tab explains why a forged COMMIT is rejected`() throws {
-    var driver = try Self.forged()
+    var driver = try Self.forgedCommit()
     #expect(driver.shows("would reject the message if it arrived now"))
     #expect(driver.shows("posing as R2"))
     driver.press(.character("g"))
     #expect(driver.shows("rejected by rule authentic"))
-    let text = driver.picture(300, 60).text
+    let text = driver.render(300, 60).text
     #expect(
       text.contains("R1 rejects the message at")
         && text.contains("not signed with the named sender's key"))
@@ -102,7 +104,7 @@ import Testing
     driver.command("misbehave R0 by-hand")
     driver.press(.enter, .enter)
     for words in ["view 1", "n 2", "digest bogus", "sender R1", "drop", "repeat 500ms", "stale"] {
-      #expect(driver.picture(80, 40).text.contains(" \(words) "), "\(words)")
+      #expect(driver.render(80, 40).text.contains(" \(words) "), "\(words)")
     }
     driver.press(.down)
     #expect(driver.shows(": alter #\(id) n 2"))
@@ -134,7 +136,7 @@ import Testing
     #expect(driver.shows("held back until released"))
     driver.press(.character("w"), .character("x"))
     #expect(!driver.model.world.inFlight.contains { $0.id == id })
-    #expect(driver.shows("lost") && driver.text.told("a command dropped it"))
+    #expect(driver.shows("lost") && driver.text.containsWords("a command dropped it"))
     for key in ["x", "g", "w"] {
       let step = driver.model.history.step
       driver.press(.character(Character(key)))
@@ -179,13 +181,13 @@ import Testing
     throws
   {
     var driver = try GoldenState.request.driver()
-    for page in ["R", "T", "C"] {
-      driver.press(.character(Character(page)))
-      let from = driver.model.tab
+    for tabLetter in ["R", "T", "C"] {
+      driver.press(.character(Character(tabLetter)))
+      let previousTab = driver.model.tab
       driver.press(.character("M"))
       #expect(driver.model.tab == .message)
       driver.press(.escape)
-      #expect(driver.model.tab == from)
+      #expect(driver.model.tab == previousTab)
     }
     driver.press(.down, .down)
     let selected = driver.model.cursor.message
@@ -211,17 +213,18 @@ import Testing
       try driver.openFirst(.prePrepare)
       let first = try #require(driver.model.messageTab.id)
       for id in [first + 2, first + 1, first] {
-        driver.click(try #require(driver.place(of: "#\(id) ", below: 2)))
+        driver.click(try #require(driver.firstPosition(of: "#\(id) ", below: 2)))
         #expect(driver.model.messageTab.id == id, "\(columns)x\(rows)")
       }
       guard columns == 160 else { continue }
-      driver.click(try #require(driver.place(of: "Enter corrupts this copy", below: 2)))
+      driver.click(try #require(driver.firstPosition(of: "Enter corrupts this copy", below: 2)))
       #expect(driver.shows("Alter #\(first)"))
-      driver.click(try #require(driver.place(of: "view 1", below: 2)))
-      #expect(driver.picture(160, 45).text.contains(": alter #\(first) view 1"))
-      driver.click(try #require(driver.place(of: "corrupt ", below: 2)))
-      driver.click(try #require(driver.place(of: "corrupt ", below: 2)))
-      #expect(driver.model.world.inFlight.first { $0.id == first }?.message.isOfAuthor == false)
+      driver.click(try #require(driver.firstPosition(of: "view 1", below: 2)))
+      #expect(driver.render(160, 45).text.contains(": alter #\(first) view 1"))
+      driver.click(try #require(driver.firstPosition(of: "corrupt ", below: 2)))
+      driver.click(try #require(driver.firstPosition(of: "corrupt ", below: 2)))
+      #expect(
+        driver.model.world.inFlight.first { $0.id == first }?.message.isFromClaimedSender == false)
     }
   }
 }
@@ -231,8 +234,8 @@ fileprivate extension ScreenDriver {
   mutating func open(_ id: Int) throws {
     press(.character("M"))
     for _ in 0..<600 {
-      guard let here = model.messageTab.id, here != id else { break }
-      press(here < id ? .down : .up)
+      guard let currentID = model.messageTab.id, currentID != id else { break }
+      press(currentID < id ? .down : .up)
     }
     try #require(model.messageTab.id == id)
   }
@@ -255,7 +258,7 @@ fileprivate extension ScreenDriver {
   }
 
   /// Returns the position of the first occurrence of `text` below the given row.
-  func place(of text: String, below: Int) -> Position? {
+  func firstPosition(of text: String, below: Int) -> Position? {
     let rows = draw(model, size).text.split(separator: "\n", omittingEmptySubsequences: false)
     for (y, line) in rows.enumerated() where y > below {
       let start = line.indices.first { line[$0...].hasPrefix(text) }

@@ -59,7 +59,7 @@ import Testing
       driver.type(keys)
       driver.resize(140, 36)
       let link = driver.network.layout.links[0].segment
-      let row = driver.picture(140, 36).lines(
+      let row = driver.render(140, 36).lines(
         of: Region(origin: link.start, size: Size(columns: link.end.x - link.start.x, rows: 1)))[0]
       #expect(word.isEmpty || row.contains(word))
       return row.prefix(24)
@@ -67,7 +67,9 @@ import Testing
     #expect(Set(lines).count == faults.count)
   }
 
-  @Test func `with many replicas, the Network tab shows only the selected replica's traffic`() throws {
+  @Test func `with many replicas, the Network tab shows only the selected replica's traffic`()
+    throws
+  {
     var driver = try ScreenDriver("n=16", "step 40")
     driver.type("N5")
     let shown = driver.network.labels.flatMap(\.messages)
@@ -77,16 +79,16 @@ import Testing
 
   @Test func `plain mode describes the network, the diagram, phases and skipped events`() throws {
     var model = try ScreenDriver("", "cut R0>R3", "crash R2", "step 1").model
-    var said = ""
+    var output = ""
     for line in ["network", "forward", "diagram", "replicas", "backward"] {
-      _ = model.handleLine(line) { said += $0 + "\n" }
+      _ = model.handleLine(line) { output += $0 + "\n" }
     }
     for words in [
       "link R0>R3 cut", "#2 PRE-PREPARE for A from R0 to R1 arrives at",
       "(1 routine event skipped)",
       "PRE-PREPARE from R0: to R1 arrived, to R2 lost, to R3 lost",
       "at R1: seq 1 A pre-prepared (1 of 2 PREPAREs)",
-    ] { #expect(said.contains(words)) }
+    ] { #expect(output.contains(words)) }
     #expect(model.history.step == 4)
   }
 }
@@ -102,17 +104,17 @@ import Testing
     var count = 0
     for _ in 0..<50 {
       driver.press(.step)
-      let picture = driver.network
-      for label in picture.labels {
-        let link = try #require(picture.layout.links.first { $0.pair == label.pair })
+      let network = driver.network
+      for label in network.labels {
+        let link = try #require(network.layout.links.first { $0.pair == label.pair })
         #expect(
           (label.region.x..<label.region.endX).contains {
             link.segment.passes(Position(x: $0, y: label.region.y))
           })
-        if let first = label.messages.first, picture.layout.hub == nil {
+        if let first = label.messages.first, network.layout.hub == nil {
           #expect(label.spans.text.contains(" \(first.from)→\(first.to)]"))
         }
-        for other in picture.labels
+        for other in network.labels
         where other.region.y == label.region.y && other.region.x > label.region.x {
           #expect(other.region.x - label.region.endX >= 2, "\(driver.text)")
         }

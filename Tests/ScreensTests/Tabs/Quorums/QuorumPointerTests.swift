@@ -8,7 +8,9 @@ import Testing
 
 @Suite struct `A lesson's pointer on the Quorums tab` {
   @Test(arguments: [(50, " PP R0"), (120, " PRE-PREPARE R0")])
-  func `a lesson highlights the PRE-PREPARE row, whether or not its label is abbreviated`(columns: Int, label: String) throws {
+  func `a lesson highlights the PRE-PREPARE row, whether or not its label is abbreviated`(
+    columns: Int, label: String
+  ) throws {
     let lesson = try Lesson(Scenario(parsing: Checkout.text(of: "demos/13-falling-behind.pbft")))
     var model = Model(history: History(lesson.scenario.configuration), lesson: lesson)
     #expect(model.playLesson(to: 1) == nil)

@@ -7,17 +7,18 @@ import Testing
 
 /// Tests of the Quorums tab's keys.
 extension QuorumsTabTests {
-  @Test func `the Up and Down keys select a sequence number, which persists while stepping`() throws {
+  @Test func `the Up and Down keys select a sequence number, which persists while stepping`() throws
+  {
     var driver = try ScreenDriver()
     for letter in "bc" { driver.command("request bob append x \(letter)") }
     driver.command("run 2s")
     driver.press(.character("Q"))
-    let last = driver.model.shownNumber
+    let last = driver.model.shownSequence
     #expect(last == SequenceNumber(3) && driver.shows(" seq 3 "))
     driver.press(.up)
-    #expect(driver.model.shownNumber == SequenceNumber(2) && driver.shows("append x b"))
+    #expect(driver.model.shownSequence == SequenceNumber(2) && driver.shows("append x b"))
     driver.press(.stepBack, times: 8)
-    #expect(driver.model.shownNumber == SequenceNumber(2))
+    #expect(driver.model.shownSequence == SequenceNumber(2))
     driver.press(.end)
     driver.press(.up, .up)
     #expect(driver.shows("seq 1 is the lowest sequence number"))
@@ -38,33 +39,35 @@ extension QuorumsTabTests {
     #expect(driver.shows("R3 counts R0's PRE-PREPARE v0 seq 1 B"))
     driver.press(.character("/"))
     #expect(
-      driver.text.told(
+      driver.text.containsWords(
         "R3 stores R1's PREPARE v0 seq 1 A but does not count it, because it accepted B"))
     var rows: [VoteRow] = []
-    while let row = driver.model.tabs[QuorumsTab.self].voteStatus, rows.count < 50 {
+    while let row = driver.model.tabs[QuorumsTab.self].selectedVoteRow, rows.count < 50 {
       rows.append(row)
       for (columns, height) in PictureTests.sizes {
-        #expect(driver.picture(columns, height).text.contains("\n vote  "), "\(row)")
+        #expect(driver.render(columns, height).text.contains("\n vote  "), "\(row)")
       }
       driver.press(.character("/"))
     }
     // The loop visits the current PREPARE, two more PREPAREs, four COMMITs and the replies to two
     // requests.
-    #expect(rows.count == 1 + 2 + 4 + 2 && driver.lacks("R3 needs 1 more"))
+    #expect(rows.count == 1 + 2 + 4 + 2 && driver.quorumStatusContains("R3 needs 1 more"))
   }
 
   @Test func `a rejected vote records the rule that rejected it`() throws {
     var driver = try Fixture.refused.driver()
     driver.press(.character("1"))
-    #expect(driver.picture(160, 45).text.contains("✗"))
-    let lamps = driver.table.prepares.rows.flatMap(\.statuses)
-    let refusals = lamps.compactMap { voteStatus in
-      voteStatus.state.fate?.refusal?.rule ?? voteStatus.second?.finding.rule
+    #expect(driver.render(160, 45).text.contains("✗"))
+    let voteStatuses = driver.table.prepares.rows.flatMap(\.statuses)
+    let rejectingRules = voteStatuses.compactMap { voteStatus in
+      voteStatus.state.deliveryStatus?.rejection?.rule ?? voteStatus.conflictingVote?.result.rule
     }
-    #expect(refusals.contains(.oneVote), "\(refusals)")
+    #expect(rejectingRules.contains(.oneVote), "\(rejectingRules)")
   }
 
-  @Test func `the Enter key opens the Why window for the selected replica and sequence number`() throws {
+  @Test func `the Enter key opens the Why window for the selected replica and sequence number`()
+    throws
+  {
     var driver = try Fixture.equivocation.driver()
     driver.press(.character("3"), .enter, .enter)
     #expect(driver.shows("Why R3 has not prepared seq 1"))

@@ -47,57 +47,58 @@ import Testing
   }
 
   @Test(arguments: Fixture.allCases)
-  func `every vote and tally on the screen matches the quorum table`(_ sight: Fixture) throws {
+  func `every vote and tally on the screen matches the quorum table`(_ fixture: Fixture) throws {
     for (columns, rows) in [(160, 45), (160, 60), (300, 100)] {
-      try expectLamps(try sight.driver(), columns, rows)
+      try expectVotesMatchTable(try fixture.driver(), columns, rows)
     }
   }
 
-  private func expectLamps(_ driver: ScreenDriver, _ columns: Int, _ rows: Int) throws {
+  private func expectVotesMatchTable(_ driver: ScreenDriver, _ columns: Int, _ rows: Int) throws {
     let table = driver.table
-    let picture = driver.picture(columns, rows)
-    let view = try #require(ParsedQuorumsTab(picture), "\(picture.text)")
-    var seen = 0
+    let screen = driver.render(columns, rows)
+    let parsedTab = try #require(ParsedQuorumsTab(screen), "\(screen.text)")
+    var checkedCells = 0
     for kind in [VoteKind.prePrepare, .prepare, .commit] {
       for row in table.block(kind).rows {
         for voteStatus in row.statuses.enumerated() {
-          let told = view.cell(kind.message, row.sender, voteStatus.offset)
-          let place =
+          let cellText = parsedTab.cell(kind.message, row.sender, voteStatus.offset)
+          let context =
             "\(kind.message.rawValue) of \(row.sender) at R\(voteStatus.offset): \(voteStatus.element.state)"
           #expect(
-            told?.hasPrefix(Self.glyph(voteStatus.element)) == true, "\(place): \(told ?? "-")")
-          if let digest = voteStatus.element.digest, let told {
-            let name = EventFormatter(digests: driver.model.world.letters).name(of: digest)
-            #expect(told.contains(" \(name)"), "\(place): \(told)")
+            cellText?.hasPrefix(Self.glyph(voteStatus.element)) == true,
+            "\(context): \(cellText ?? "-")")
+          if let digest = voteStatus.element.digest, let cellText {
+            let name = EventFormatter(digests: driver.model.world.requestLabels).name(of: digest)
+            #expect(cellText.contains(" \(name)"), "\(context): \(cellText)")
           }
-          seen += 1
+          checkedCells += 1
         }
       }
       for (index, column) in table.columns.enumerated() where kind != .prePrepare {
         let tally = kind == .prepare ? column.prepares : column.commits
         let slot = driver.model.world.replicas[index].log[table.sequence]
-        let held =
+        let votesInLog =
           kind == .prepare
           ? slot?.matchingPrepares(in: driver.model.world.settings) ?? 0
           : slot?.matchingCommits() ?? 0
-        #expect(tally.have == held)
-        let told = view.tally(kind.message, index)
+        #expect(tally.have == votesInLog)
+        let cellText = parsedTab.tally(kind.message, index)
         #expect(
-          told?.hasPrefix("\(min(held, tally.need)) of \(tally.need)") == true,
-          "\(kind): \(told ?? "-")")
+          cellText?.hasPrefix("\(min(votesInLog, tally.need)) of \(tally.need)") == true,
+          "\(kind): \(cellText ?? "-")")
       }
     }
-    #expect(seen >= 4 * 8)
+    #expect(checkedCells >= 4 * 8)
   }
 
   private static func glyph(_ voteStatus: VoteStatus) -> String {
     switch voteStatus.state {
-    case .counts: voteStatus.isSpare ? "≡" : "✓"
+    case .counts: voteStatus.isSurplus ? "≡" : "✓"
     case .otherDigest, .early, .later, .withoutRequests: "○"
     case .copy(.onItsWay): "►"
     case .copy(.held): "■"
     case .copy(.lost(let loss)): loss == .withheld ? "◇" : "⊘"
-    case .copy(.judged(let finding)): finding.verdict == .refused ? "✗" : "≡"
+    case .copy(.judged(let result)): result.verdict == .refused ? "✗" : "≡"
     case .copy(.unsent), .copy(.own), .copy(.gone), .copy(.unknown): "?"
     case .absent: "·"
     case .discarded, .unexpected: ""
@@ -105,40 +106,44 @@ import Testing
   }
 
   @Test(arguments: [Fixture.equivocation, .refused, .left])
-  func `the Quorums tab matches its golden files`(_ sight: Fixture) throws {
-    var driver = try sight.driver()
+  func `the Quorums tab matches its golden files`(_ fixture: Fixture) throws {
+    var driver = try fixture.driver()
     for (columns, rows) in [(64, 20), (80, 24), (100, 28)] {
       try expectGolden(
-        driver.picture(columns, rows), "quorums-\(sight.rawValue)-\(columns)x\(rows)")
+        driver.render(columns, rows), "quorums-\(fixture.rawValue)-\(columns)x\(rows)")
     }
     driver.press(.character("i"))
-    let ascii = driver.picture(80, 24)
+    let ascii = driver.render(80, 24)
     #expect(ascii.isASCII)
-    try expectGolden(ascii, "quorums-\(sight.rawValue)-80x24-ascii")
+    try expectGolden(ascii, "quorums-\(fixture.rawValue)-80x24-ascii")
   }
 
   @Test(arguments: [7, 13])
-  func `the Quorums tab always shows the focused replica, with 7 or 13 replicas`(_ count: Int) throws {
+  func `the Quorums tab always shows the focused replica, with 7 or 13 replicas`(_ count: Int)
+    throws
+  {
     var driver = try ScreenDriver(replicas: count)
     driver.command("run 120ms")
     driver.press(.character("Q"))
-    for number in 0..<min(count, 10) {
-      driver.press(.character(Character(String(number))))
+    for index in 0..<min(count, 10) {
+      driver.press(.character(Character(String(index))))
       for (columns, rows) in PictureTests.sizes + [(60, 18)] {
-        let text = driver.picture(columns, rows).text
-        #expect(text.contains("[R\(number)]"), "R\(number) of \(count) at \(columns)x\(rows)")
-        #expect(text.contains(" now   R\(number) needs "))
+        let text = driver.render(columns, rows).text
+        #expect(text.contains("[R\(index)]"), "R\(index) of \(count) at \(columns)x\(rows)")
+        #expect(text.contains(" now   R\(index) needs "))
         let needed: Int = driver.model.world.settings.needs.prepares
         #expect(
           text.contains(try Regex("PREPARE 2f(=\(needed) | +[0-9]+(/| of )\(needed) )")), "\(text)")
       }
     }
-    try expectGolden(driver.picture(80, 24), "quorums-\(count)-80x24")
+    try expectGolden(driver.render(80, 24), "quorums-\(count)-80x24")
     if count > 10 { driver.press(.tab, times: 2) }
-    try expectGolden(driver.picture(64, 20), "quorums-\(count)-64x20")
+    try expectGolden(driver.render(64, 20), "quorums-\(count)-64x20")
   }
 
-  @Test(arguments: [4, 7, 13]) func `the Quorums tab draws at any screen size without trapping`(_ count: Int) throws {
+  @Test(arguments: [4, 7, 13]) func `the Quorums tab draws at any screen size without trapping`(
+    _ count: Int
+  ) throws {
     var driver = try ScreenDriver(replicas: count)
     driver.press(.character("Q"))
     var drivers = [driver]
@@ -154,15 +159,15 @@ import Testing
     driver.press(.up, times: 6)
     drivers.append(driver)
     // Larger clusters have more votes to draw, so fewer sizes are tried.
-    let (right, down) = count > 7 ? (19, 9) : (11, 5)
-    for columns in stride(from: 0, through: 130, by: right) {
-      for rows in stride(from: 0, through: 50, by: down) {
+    let (columnStride, rowStride) = count > 7 ? (19, 9) : (11, 5)
+    for columns in stride(from: 0, through: 130, by: columnStride) {
+      for rows in stride(from: 0, through: 50, by: rowStride) {
         for driver in drivers {
-          #expect(driver.picture(columns, rows).size == Size(columns: columns, rows: rows))
+          #expect(driver.render(columns, rows).size == Size(columns: columns, rows: rows))
         }
       }
     }
-    _ = driver.picture(300, 100)
+    _ = driver.render(300, 100)
   }
 
   // MARK: Missing votes
@@ -170,13 +175,14 @@ import Testing
   @Test func `the Quorums tab lists each missing vote with its reason`() throws {
     var driver = try Fixture.equivocation.driver()
     driver.press(.character("3"))
-    #expect(driver.lacks("R3 needs 1 more PREPARE for B. Missing: R1 R2 (voted for A)"))
+    #expect(
+      driver.quorumStatusContains("R3 needs 1 more PREPARE for B. Missing: R1 R2 (voted for A)"))
     driver = try Fixture.lost.driver()
     driver.press(.character("1"))
-    #expect(driver.lacks("R1 needs the view 0 PRE-PREPARE from R0 (lost, link cut)"))
+    #expect(driver.quorumStatusContains("R1 needs the view 0 PRE-PREPARE from R0 (lost, link cut)"))
     driver.press(.character("3"))
-    #expect(driver.lacks("R2 (lost, dropped)"))
-    #expect(driver.lacks("R1 (no PRE-PREPARE yet)"))
+    #expect(driver.quorumStatusContains("R2 (lost, dropped)"))
+    #expect(driver.quorumStatusContains("R1 (no PRE-PREPARE yet)"))
     driver = try ScreenDriver()
     driver.command("run 80ms")
     driver.press(.character("Q"), .character("1"))
@@ -187,10 +193,14 @@ import Testing
       driver.model.world.inFlight.first {
         $0.to == .replica(ReplicaID(1)) && $0.message.kind == .prepare
       }, "\(driver.text)")
-    #expect(driver.lacks("in flight, #\(copy.id) due at") || driver.lacks("'s #\(copy.id) due at"))
+    #expect(
+      driver.quorumStatusContains("in flight, #\(copy.id) due at")
+        || driver.quorumStatusContains("'s #\(copy.id) due at"))
     driver.command("crash R2")
     driver.command("run 300ms")
-    #expect(driver.lacks("R2 (crashed)") || driver.lacks("R1 has executed seq 1"))
+    #expect(
+      driver.quorumStatusContains("R2 (crashed)")
+        || driver.quorumStatusContains("R1 has executed seq 1"))
   }
 
   @Test func `at the low watermark, the Quorums tab shows only the checkpoint's proof`() throws {
@@ -201,13 +211,15 @@ import Testing
     }
     driver.command("run 2s")
     driver.press(.character("Q"), .character("1"), .up, .up, .up)
-    #expect(driver.model.shownNumber == SequenceNumber(5))
+    #expect(driver.model.shownSequence == SequenceNumber(5))
     #expect(driver.shows("seq 5   discarded by every replica") && driver.shows("CHECKPOINT 5 2f+1"))
     #expect(driver.shows("3 of 3 stable"))
-    #expect(driver.lacks("R1 has discarded its messages for seq 5, because checkpoint 5 is stable"))
+    #expect(
+      driver.quorumStatusContains(
+        "R1 has discarded its messages for seq 5, because checkpoint 5 is stable"))
     driver.press(.enter, .enter)
-    #expect(driver.model.notice?.isRefusal == true && driver.model.overlay == nil)
-    try expectGolden(driver.picture(80, 24), "quorums-discarded-80x24")
+    #expect(driver.model.notice?.isError == true && driver.model.overlay == nil)
+    try expectGolden(driver.render(80, 24), "quorums-discarded-80x24")
   }
 
   // MARK: Message cost
@@ -228,9 +240,9 @@ import Testing
     driver.press(.stepBack, times: 40)
     #expect(driver.shows("cost  in the normal case, a request costs 29 messages"))
     driver.press(.end, .character("k"))
-    #expect(driver.picture(120, 60).text.contains("Messages per request"))
+    #expect(driver.render(120, 60).text.contains("Messages per request"))
     #expect(
-      driver.picture(120, 60).text.contains(
+      driver.render(120, 60).text.contains(
         "alice/1        29 (1 REQUEST, 3 PRE-PREPARE, 9 PREPARE, 12 COMMIT, 4 REPLY)"))
   }
 
@@ -243,7 +255,7 @@ import Testing
     var marked = 0
     for _ in 0..<20 {
       driver.press(.right)
-      let last = driver.model.history.recent.last ?? []
+      let last = driver.model.history.recentEvents.last ?? []
       let isVote = last.contains {
         if case .receive(_, let message, _, .replica, _) = $0.kind {
           message.kind == .prepare || message.kind == .commit
@@ -252,8 +264,8 @@ import Testing
         }
       }
       guard isVote else { continue }
-      let picture = driver.picture(160, 45)
-      #expect(!picture.marks(in: Region(x: 0, y: 2, columns: 160, rows: 20)).isEmpty)
+      let screen = driver.render(160, 45)
+      #expect(!screen.marks(in: Region(x: 0, y: 2, columns: 160, rows: 20)).isEmpty)
       marked += 1
     }
     #expect(marked > 3)
@@ -269,13 +281,13 @@ extension ScreenDriver {
 
   /// The quorum table for the selected sequence number, built from the whole trace.
   var table: QuorumTable {
-    QuorumTable(model.shownNumber, in: model.world, strays: traceEvents)
+    QuorumTable(model.shownSequence, in: model.world, strays: traceEvents)
   }
 
   /// Returns whether the Quorums tab's status line for the focused replica contains the words, on a
   /// screen wide enough not to truncate it.
-  func lacks(_ words: String) -> Bool {
-    let rows = picture(200, 60).text.split(separator: "\n").map(String.init)
+  func quorumStatusContains(_ words: String) -> Bool {
+    let rows = render(200, 60).text.split(separator: "\n").map(String.init)
     let line = rows.first { $0.hasPrefix(" now   ") } ?? ""
     return line.contains(words)
   }

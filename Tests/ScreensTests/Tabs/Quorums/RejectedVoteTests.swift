@@ -7,7 +7,9 @@ import Testing
 @testable import Screens
 
 @Suite struct `Rejected and made-up votes on the Quorums tab` {
-  @Test func `a vote that arrives during a view change is shown as rejected for that reason`() throws {
+  @Test func `a vote that arrives during a view change is shown as rejected for that reason`()
+    throws
+  {
     var driver: ScreenDriver = try ScreenDriver("")
     driver.press(.right, times: 8)
     driver.keys("1 f")

@@ -10,13 +10,13 @@ import Testing
     for (columns, rows) in PictureTests.sizes + [(60, 18), (300, 100)] {
       var driver = try GoldenState.request.driver()
       driver.press(.character("R"))
-      let rules = Rule.allCases.filter { $0.isOf(.pbft) }
-      for (place, rule) in rules.enumerated() {
+      let rules = Rule.allCases.filter { $0.applies(to: .pbft) }
+      for (index, rule) in rules.enumerated() {
         defer { driver.press(.down) }
         // Check every rule on short screens; on taller ones, check every fifth rule and the last.
-        let isLast = place + 1 == rules.count
-        guard rows <= 20 || place % 5 == 0 || isLast else { continue }
-        let text = driver.picture(columns, rows).text
+        let isLast = index + 1 == rules.count
+        guard rows <= 20 || index % 5 == 0 || isLast else { continue }
+        let text = driver.render(columns, rows).text
         let line = text.split(separator: "\n").first { $0.isSelected }
         #expect(line?.contains(" \(rule.name) ") == true, "\(rule.name) at \(columns)x\(rows)")
         let counts = driver.model.world.coverage[rule]
@@ -26,9 +26,9 @@ import Testing
         #expect(text.contains(rule.title), "\(rule.name) at \(columns)x\(rows)")
       }
       driver.press(.pageUp, times: 20)
-      #expect(driver.model.tabs[RulesTab.self].choice == 0 && driver.model.tab == .rules)
+      #expect(driver.model.tabs[RulesTab.self].selectedIndex == 0 && driver.model.tab == .rules)
       driver.press(.pageDown, .up)
-      #expect(driver.model.tabs[RulesTab.self].choice == 9)
+      #expect(driver.model.tabs[RulesTab.self].selectedIndex == 9)
     }
   }
 
@@ -67,14 +67,16 @@ import Testing
     driver.press(.stepBack, times: 3)
     driver.select(.oneVote)
     driver.press(.enter)
-    #expect(driver.text.told("on a new branch, keeping the old one; press T to list both"))
+    #expect(driver.text.containsWords("on a new branch, keeping the old one; press T to list both"))
     driver.press(.character("C"), .character("o"))
     #expect(driver.model.world.settings.rulesOff.isEmpty)
     driver.press(.character("o"))
     #expect(driver.model.world.settings.rulesOff.rules == [.oneVote])
   }
 
-  @Test func `undoing a fault on the Rules tab suggests a key that the search does not capture`() throws {
+  @Test func `undoing a fault on the Rules tab suggests a key that the search does not capture`()
+    throws
+  {
     var driver = try GoldenState.request.driver()
     driver.command("crash R1")
     driver.press(.stepBack, .character("R"), .character("U"))
@@ -82,11 +84,12 @@ import Testing
   }
 
   @Test func `the Rules tab explains why a mandatory rule cannot be disabled`() throws {
-    let fixed = try #require(Rule.allCases.first { $0.cannotBeOff != nil })
+    let mandatoryRule = try #require(Rule.allCases.first { $0.reasonCannotBeDisabled != nil })
     var driver = try GoldenState.request.driver()
-    driver.select(fixed)
+    driver.select(mandatoryRule)
     #expect(
-      driver.shows("always \(fixed.name)") && driver.shows("This rule cannot be disabled because "))
+      driver.shows("always \(mandatoryRule.name)")
+        && driver.shows("This rule cannot be disabled because "))
     driver.press(.enter)
     #expect(driver.model.world.settings.rulesOff.isEmpty && driver.showsNotice)
   }
@@ -107,14 +110,14 @@ import Testing
   func `the header warns of a disabled rule on every tab and window, at every width`() throws {
     var driver = try GoldenState.request.driver()
     driver.command("rule one-vote off")
-    let places: [[Key]] = [
+    let keySequences: [[Key]] = [
       [], [.character("L")], [.character("R")], [.character("C"), .character("b")],
       [.character("y")], [.escape, .character("k")], [.escape, .enter], [.escape, .character(":")],
     ]
-    for keys in places {
+    for keys in keySequences {
       for key in keys { driver.press(key) }
       for columns in stride(from: 60, through: 160, by: 4) {
-        let header = driver.picture(columns, 24).text.split(separator: "\n")[0]
+        let header = driver.render(columns, 24).text.split(separator: "\n")[0]
         #expect(header.contains("RULE OFF"), "at \(columns): \(header)")
         #expect(header.contains("faulty 0/1"), "at \(columns): \(header)")
       }
@@ -124,12 +127,12 @@ import Testing
     driver.command("crash R0")
     driver.command("crash R1")
     for columns in 60...160 {
-      let header = driver.picture(columns, 24).text.split(separator: "\n")[0]
+      let header = driver.render(columns, 24).text.split(separator: "\n")[0]
       #expect(header.contains("2 RULES OFF"), "at \(columns): \(header)")
       let faults: String = columns < 66 ? " 2/1 no guarantee " : "faulty 2/1: no guarantee"
       #expect(header.contains(faults), "at \(columns): \(header)")
     }
-    #expect(driver.picture(120, 24).text.contains("VIOLATED") == false)
+    #expect(driver.render(120, 24).text.contains("VIOLATED") == false)
   }
 
   @Test func `a click selects a rule`() throws {
@@ -141,9 +144,10 @@ import Testing
     let y = try #require(rows.firstIndex { $0.contains(" request-at-primary ") })
     _ = driver.model.update(.mouse(Mouse(.left, at: Position(x: 30, y: y))))
     #expect(
-      driver.model.tabs[RulesTab.self].choice == Rule.allCases.firstIndex(of: .requestAtPrimary))
+      driver.model.tabs[RulesTab.self].selectedIndex
+        == Rule.allCases.firstIndex(of: .requestAtPrimary))
     _ = driver.model.update(.mouse(Mouse(.wheelUp, at: Position(x: 30, y: y))))
-    #expect(Rule.allCases[driver.model.tabs[RulesTab.self].choice] == .requestNewest)
+    #expect(Rule.allCases[driver.model.tabs[RulesTab.self].selectedIndex] == .requestNewest)
   }
 
   @Test
@@ -168,8 +172,9 @@ extension ScreenDriver {
   /// Opens the Rules tab and selects the given rule.
   mutating func select(_ rule: Rule) {
     press(.character("R"))
-    while Rule.allCases[model.tabs[RulesTab.self].choice] != rule {
-      let isBelow = model.tabs[RulesTab.self].choice < Rule.allCases.firstIndex(of: rule) ?? 0
+    while Rule.allCases[model.tabs[RulesTab.self].selectedIndex] != rule {
+      let isBelow =
+        model.tabs[RulesTab.self].selectedIndex < Rule.allCases.firstIndex(of: rule) ?? 0
       press(isBelow ? .down : .up)
     }
   }

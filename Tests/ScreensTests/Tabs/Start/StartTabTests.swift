@@ -11,21 +11,21 @@ import Testing
   func `the Start tab, with its demos and settings, matches its golden files`(
     _ columns: Int, _ rows: Int
   ) throws {
-    var driver = try ScreenDriver.starting()
-    try expectGolden(driver.picture(columns, rows), "start-\(columns)x\(rows)")
+    var driver = try ScreenDriver.onStartTab()
+    try expectGolden(driver.render(columns, rows), "start-\(columns)x\(rows)")
     guard columns == 80 else { return }
     driver.press(.down, times: 6)
     driver.press(.enter)
-    try expectGolden(driver.picture(columns, rows), "start-setting-80x24")
+    try expectGolden(driver.render(columns, rows), "start-setting-80x24")
     driver.press(.escape, .character("i"))
-    try expectGolden(driver.picture(columns, rows), "start-ascii-80x24")
+    try expectGolden(driver.render(columns, rows), "start-ascii-80x24")
   }
 
   @Test func `every row of the Start tab can be selected and seen at every size`()
     throws
   {
     for (columns, rows) in Self.sizes + [(60, 18), (300, 100)] {
-      var driver = try ScreenDriver.starting()
+      var driver = try ScreenDriver.onStartTab()
       let words =
         ["normal", "crash", "Rule demo    Without one-vote", "Rule demo    Without join"]
         + ["n ", "K ", "L ", "W ", "batch ", "T ", "client-timeout ", "clients "]
@@ -37,18 +37,18 @@ import Testing
         + ["tentative ", "reads ", "replies ", "digest-replies ", "pace ", "Start the new cluster"]
       driver.press(.pageUp, times: 3)
       for word in words {
-        let picture = driver.picture(columns, rows)
-        let line = picture.text.split(separator: "\n").first { $0.contains("►\(word)") }
-        #expect(line != nil, "\(word) at \(columns)x\(rows):\n\(picture.text)")
+        let screen = driver.render(columns, rows)
+        let line = screen.text.split(separator: "\n").first { $0.contains("►\(word)") }
+        #expect(line != nil, "\(word) at \(columns)x\(rows):\n\(screen.text)")
         driver.press(.down)
       }
       driver.press(.down, .pageDown, times: 3)
-      #expect(driver.picture(columns, rows).text.contains("►Start the new cluster"))
+      #expect(driver.render(columns, rows).text.contains("►Start the new cluster"))
     }
   }
 
   @Test func `Enter opens a demo, and restarts the one that is open`() throws {
-    var driver = try ScreenDriver.starting()
+    var driver = try ScreenDriver.onStartTab()
     #expect(
       driver.shows("►crash") && driver.shows("open now") && driver.shows("Enter restarts this demo")
     )
@@ -61,7 +61,7 @@ import Testing
   }
 
   @Test func `Tab jumps to the next section, and wraps around at both ends`() throws {
-    var driver: ScreenDriver = try ScreenDriver.starting()
+    var driver: ScreenDriver = try ScreenDriver.onStartTab()
     for row in ["Rule demo    Without one-vote", "Rule demo    Without join", "n ", "normal"] {
       driver.press(.tab)
       #expect(driver.shows("►\(row)"), "\(driver.text)")
@@ -71,7 +71,7 @@ import Testing
   }
 
   @Test func `an open file that is not a demo is listed first and can be reopened`() throws {
-    var driver = try ScreenDriver.starting()
+    var driver = try ScreenDriver.onStartTab()
     driver.model.openFile = "/lectures/monday.pbft"
     #expect(driver.shows("The open file") && driver.shows("►/lectures/monday.pbft  open now"))
     #expect(driver.press(.enter) == .open("/lectures/monday.pbft"))
@@ -86,11 +86,11 @@ import Testing
   }
 
   @Test func `edited settings are used to start the new cluster`() throws {
-    var driver = try ScreenDriver.starting()
-    for (setting, downs) in [("n", 3), ("K", 0), ("seed", 1)] {
+    var driver = try ScreenDriver.onStartTab()
+    for (setting, downPresses) in [("n", 3), ("K", 0), ("seed", 1)] {
       driver.goToRow(setting)
       driver.press(.enter)
-      driver.press(.down, times: downs)
+      driver.press(.down, times: downPresses)
       if setting == "K" { driver.press(.up) }
       driver.press(.enter)
       #expect(driver.model.overlay == nil)
@@ -102,13 +102,13 @@ import Testing
     driver.press(.enter)
     driver.goToRow("Start the new cluster")
     #expect(driver.shows("Start the new cluster with n=7 K=2 L=10 "))
-    var wanted = driver.model.world.configuration
-    wanted.settings.cluster = try #require(Cluster(replicaCount: 7))
-    wanted.settings.checkpointInterval = 2
-    wanted.seed = 2
-    wanted.leastLatency = .milliseconds(20)
-    wanted.mostLatency = .milliseconds(300)
-    #expect(driver.press(.enter) == .begin(wanted))
+    var expected = driver.model.world.configuration
+    expected.settings.cluster = try #require(Cluster(replicaCount: 7))
+    expected.settings.checkpointInterval = 2
+    expected.seed = 2
+    expected.leastLatency = .milliseconds(20)
+    expected.mostLatency = .milliseconds(300)
+    #expect(driver.press(.enter) == .startCluster(expected))
   }
 
   @Test(arguments: [
@@ -124,23 +124,25 @@ import Testing
   func `an invalid setting is rejected with a reason and a suggested value`(
     _ setting: String, _ value: String, _ reason: String, _ help: String
   ) throws {
-    var driver = try ScreenDriver.starting()
+    var driver = try ScreenDriver.onStartTab()
     driver.goToRow(setting)
     driver.press(.enter)
     driver.type(value)
-    let told = driver.flat(160, 45)
-    #expect(told.contains("not possible: ") && told.contains(reason) && told.contains(help))
+    let screenText = driver.flattenedText(160, 45)
+    #expect(
+      screenText.contains("not possible: ") && screenText.contains(reason)
+        && screenText.contains(help))
     let before = driver.model
     driver.press(.enter)
     #expect(
-      driver.model.windowState == before.windowState && driver.model.notice?.isRefusal == true)
+      driver.model.windowState == before.windowState && driver.model.notice?.isError == true)
     driver.press(.escape)
     driver.goToRow("Start the new cluster")
-    #expect(driver.press(.enter) == .begin(driver.model.world.configuration))
+    #expect(driver.press(.enter) == .startCluster(driver.model.world.configuration))
   }
 
   @Test func `MACs and the optimisations are chosen like any other setting`() throws {
-    var driver = try ScreenDriver.starting()
+    var driver = try ScreenDriver.onStartTab()
     #expect(!driver.shows("key-refresh"))
     for setting in ["auth", "reads"] {
       driver.goToRow(setting)
@@ -148,21 +150,21 @@ import Testing
     }
     #expect(driver.shows("replies        quorum") && driver.shows("key-refresh    10s"))
     driver.goToRow("Start the new cluster")
-    #expect(driver.picture(80, 24).text.contains("auth=macs reads=fast"))
-    var wanted = driver.model.world.configuration
-    (wanted.settings.usesMACs, wanted.settings.hasFastReads) = (true, true)
-    #expect(driver.press(.enter) == .begin(wanted))
+    #expect(driver.render(80, 24).text.contains("auth=macs reads=fast"))
+    var expected = driver.model.world.configuration
+    (expected.settings.usesMACs, expected.settings.hasFastReads) = (true, true)
+    #expect(driver.press(.enter) == .startCluster(expected))
   }
 
   @Test func `a change of playback speed takes effect at once`() throws {
-    var driver = try ScreenDriver.starting()
+    var driver = try ScreenDriver.onStartTab()
     driver.goToRow("pace")
     driver.press(.enter, .down, .enter)
     #expect(driver.model.preferences.speed == .fast && driver.shows("pace           x2"))
   }
 
   @Test func `stepping works on the Start tab, and Esc returns to the Cluster tab`() throws {
-    var driver = try ScreenDriver.starting()
+    var driver = try ScreenDriver.onStartTab()
     driver.press(.right, .right)
     #expect(driver.model.history.step == 3 && driver.model.tab == .start)
     driver.press(.left, .escape)
@@ -170,7 +172,7 @@ import Testing
   }
 
   @Test func `the open and world commands load a demo or file, or start a new cluster`() throws {
-    var driver = try ScreenDriver.starting()
+    var driver = try ScreenDriver.onStartTab()
     driver.type(":open cra")
     #expect(driver.shows("crash") && driver.shows("The primary crashes"))
     driver.press(.tab)
@@ -188,54 +190,58 @@ import Testing
     #expect(driver.shows("n = 17 is not a valid cluster size"))
     driver.press(.control("u"))
     driver.type("world n=7 K=2 seed=9")
-    var wanted = Configuration(seed: 9)
-    wanted.settings.cluster = try #require(Cluster(replicaCount: 7))
-    wanted.settings.checkpointInterval = 2
-    #expect(driver.press(.enter) == .begin(wanted))
+    var expected = Configuration(seed: 9)
+    expected.settings.cluster = try #require(Cluster(replicaCount: 7))
+    expected.settings.checkpointInterval = 2
+    #expect(driver.press(.enter) == .startCluster(expected))
     // With no file open, `open again` restarts the simulation with the same configuration.
     driver.model.openFile = nil
     driver.press(.control("u"))
     driver.type("open again")
-    #expect(driver.press(.enter) == .begin(driver.model.world.configuration))
+    #expect(driver.press(.enter) == .startCluster(driver.model.world.configuration))
   }
 
-  @Test func `a click selects a Start tab row or a value, and a second click activates it`() throws {
+  @Test func `a click selects a Start tab row or a value, and a second click activates it`() throws
+  {
     for (columns, rows) in Self.sizes {
-      var driver = try ScreenDriver.starting()
+      var driver = try ScreenDriver.onStartTab()
       driver.size = Size(columns: columns, rows: rows)
       _ = driver.model.update(.resize(driver.size))
-      let normal = try #require(driver.place(of: "normal"))
+      let demoPosition = try #require(driver.firstPosition(of: "normal"))
       #expect(
-        driver.click(normal) == .none && driver.picture(columns, rows).text.contains("►normal"))
-      #expect(driver.click(normal) == .open("demos/normal.pbft"))
+        driver.click(demoPosition) == .none && driver.render(columns, rows).text.contains("►normal")
+      )
+      #expect(driver.click(demoPosition) == .open("demos/normal.pbft"))
       driver.goToRow("n")
       driver.press(.enter)
-      let five = try #require(driver.place(of: "5   f = 1"))
-      driver.click(five)
+      let valuePosition = try #require(driver.firstPosition(of: "5   f = 1"))
+      driver.click(valuePosition)
       #expect(driver.model.overlay != nil)
-      driver.click(five)
+      driver.click(valuePosition)
       #expect(driver.model.overlay == nil)
-      #expect(driver.picture(columns, rows).text.contains("n              5"))
+      #expect(driver.render(columns, rows).text.contains("n              5"))
     }
   }
 
   @Test func `opening another scenario keeps the display preferences and the demo list`() throws {
-    var driver = try ScreenDriver.starting()
+    var driver = try ScreenDriver.onStartTab()
     driver.keys("C t i + m * S")
-    let was = driver.model
+    let before = driver.model
     driver.model.open(History(Configuration(scheme: .ideal)), nil)
-    let now = driver.model
+    let after = driver.model
     #expect(
-      now.preferences.theme.name == was.preferences.theme.name && now.preferences.glyphs.isASCII
-        && now.display.isBig)
+      after.preferences.theme.name == before.preferences.theme.name
+        && after.preferences.glyphs.isASCII
+        && after.display.isBig)
     #expect(
-      now.preferences.hasMouse == was.preferences.hasMouse
-        && now.preferences.speed == was.preferences.speed && now.library.demos == was.library.demos)
-    #expect(now.tab == .cluster && now.history.step == 0)
+      after.preferences.hasMouse == before.preferences.hasMouse
+        && after.preferences.speed == before.preferences.speed
+        && after.library.demos == before.library.demos)
+    #expect(after.tab == .cluster && after.history.step == 0)
   }
 
   @Test func `the Start tab says whether the session is autosaved`() throws {
-    var driver = try ScreenDriver.starting()
+    var driver = try ScreenDriver.onStartTab()
     #expect(driver.shows("is autosaved (pbftscope resume --list)"))
     driver.model.library.isAutosaved = false
     #expect(driver.shows("is not autosaved. To keep it, type :save"))
@@ -244,7 +250,7 @@ import Testing
 
 extension ScreenDriver {
   /// Returns a driver on the Start tab with a few demos, the second of which is open.
-  static func starting() throws -> ScreenDriver {
+  static func onStartTab() throws -> ScreenDriver {
     var driver = try ScreenDriver()
     driver.model.library.demos =
       [("normal", "The normal case", 8), ("crash", "The primary crashes", 9)].map {
@@ -265,13 +271,13 @@ extension ScreenDriver {
   fileprivate mutating func goToRow(_ word: String) {
     press(.character("S"))
     press(.pageUp, times: 3)
-    for _ in 0..<40 where !picture(160, 45).text.contains("►\(word) ") { press(.down) }
+    for _ in 0..<40 where !render(160, 45).text.contains("►\(word) ") { press(.down) }
   }
 
   /// Returns the screen's text without window borders and line breaks.
-  fileprivate func flat(_ columns: Int, _ rows: Int) -> String {
+  fileprivate func flattenedText(_ columns: Int, _ rows: Int) -> String {
     // In rows that a window covers, keep only the window's text.
-    picture(columns, rows).text.split(separator: "\n").flatMap { row in
+    render(columns, rows).text.split(separator: "\n").flatMap { row in
       let parts = row.split(separator: "┃", omittingEmptySubsequences: false)
       return (parts.count > 2 ? parts[1] : row).split(whereSeparator: \.isWhitespace)
     }.joined(separator: " ")
@@ -283,7 +289,7 @@ extension ScreenDriver {
   }
 
   /// Returns the position of the first occurrence of `text` below the tab bar.
-  fileprivate func place(of text: String) -> Position? {
+  fileprivate func firstPosition(of text: String) -> Position? {
     let rows = draw(model, size).text.split(separator: "\n", omittingEmptySubsequences: false)
     for (y, line) in rows.enumerated() where y > 1 {
       let start = line.indices.first { line[$0...].hasPrefix(text) }

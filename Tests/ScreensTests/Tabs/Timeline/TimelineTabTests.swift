@@ -6,9 +6,9 @@ import Testing
 
 @Suite struct `The Timeline tab` {
   @Test func `each branch is drawn as a bar under its parent, aligned by step`() throws {
-    let driver = try ScreenDriver.tree()
+    let driver = try ScreenDriver.withBranches()
     for (columns, rows) in [(60, 18), (80, 24), (120, 36)] {
-      try expectGolden(driver.picture(columns, rows), "timeline-\(columns)x\(rows)")
+      try expectGolden(driver.render(columns, rows), "timeline-\(columns)x\(rows)")
       let bars = driver.bars(columns, rows)
       let names = driver.model.history.branches.map(\.name)
       try #require(bars.map(\.name).sorted() == names.sorted(), "at \(columns)x\(rows)")
@@ -26,14 +26,14 @@ import Testing
     }
     var ascii = driver
     ascii.press(.character("i"))
-    let picture = ascii.picture(80, 24)
-    #expect(picture.isASCII)
-    try expectGolden(picture, "timeline-80x24-ascii")
+    let screen = ascii.render(80, 24)
+    #expect(screen.isASCII)
+    try expectGolden(screen, "timeline-80x24-ascii")
   }
 
   @Test func `each branch's row shows its final step, view, last executed seq and safety`() throws {
-    let driver = try ScreenDriver.tree()
-    let rows = driver.picture(100, 36).text.split(separator: "\n")
+    let driver = try ScreenDriver.withBranches()
+    let rows = driver.render(100, 36).text.split(separator: "\n")
     for (index, branch) in driver.model.history.branches.enumerated() {
       let world = driver.model.history.world(at: Simulation.Moment(branch: index, step: branch.end))
       let view = world.correct.map { world.replicas[$0.index].view.number }.max() ?? 0
@@ -41,29 +41,29 @@ import Testing
       let row = try #require(
         rows.first { $0.contains(" \(branch.name) ") && ($0.contains("├") || $0.contains("└")) })
       let words = row.split(separator: " ").suffix(4).map(String.init)
-      let safe = world.violations.isEmpty ? "✓" : "!\(world.violations.count)"
-      #expect(words == ["\(branch.end)", "v\(view)", "\(executed)", safe], "\(row)")
+      let safetyMark = world.violations.isEmpty ? "✓" : "!\(world.violations.count)"
+      #expect(words == ["\(branch.end)", "v\(view)", "\(executed)", safetyMark], "\(row)")
     }
   }
 
   @Test func `the arrows select a branch, Enter goes to its end, and o goes to the next branch`()
     throws
   {
-    var driver = try ScreenDriver.tree()
-    let present = driver.model.history.branch
-    #expect(driver.model.tabs[TimelineTab.self].choice == present)
+    var driver = try ScreenDriver.withBranches()
+    let currentBranch = driver.model.history.branch
+    #expect(driver.model.tabs[TimelineTab.self].selectedBranch == currentBranch)
     let step = driver.model.history.step
     driver.press(.enter)
     #expect(driver.model.history.step == step && driver.showsNotice)
-    var seen: Set<Int> = []
+    var selectedBranches: Set<Int> = []
     for _ in driver.model.history.branches { driver.press(.up) }
     for _ in driver.model.history.branches {
-      seen.insert(driver.model.tabs[TimelineTab.self].choice)
+      selectedBranches.insert(driver.model.tabs[TimelineTab.self].selectedBranch)
       driver.press(.down)
     }
-    #expect(seen == Set(driver.model.history.branches.indices))
+    #expect(selectedBranches == Set(driver.model.history.branches.indices))
     for _ in driver.model.history.branches { driver.press(.up) }
-    #expect(driver.model.tabs[TimelineTab.self].choice == 0)
+    #expect(driver.model.tabs[TimelineTab.self].selectedBranch == 0)
     driver.press(.enter)
     #expect(
       driver.model.history.branch == 0 && driver.model.history.step == driver.model.history.end)
@@ -71,34 +71,36 @@ import Testing
     driver.press(.left)
     #expect(driver.model.history.step == driver.model.history.end - 1)
     driver.press(.character("o"))
-    #expect(driver.model.history.branch == 1 && driver.model.tabs[TimelineTab.self].choice == 1)
+    #expect(
+      driver.model.history.branch == 1 && driver.model.tabs[TimelineTab.self].selectedBranch == 1)
     driver.press(.left, .character("n"))
-    #expect(driver.model.tabs[TimelineTab.self].choice == driver.model.history.branches.count - 1)
+    #expect(
+      driver.model.tabs[TimelineTab.self].selectedBranch == driver.model.history.branches.count - 1)
   }
 
   @Test
   func `clicking a branch's bar jumps to that step, and clicking its name selects it`() throws {
     for (columns, rows) in [(60, 18), (80, 24), (120, 36)] {
-      let driver = try ScreenDriver.tree()
+      let driver = try ScreenDriver.withBranches()
       for bar in driver.bars(columns, rows) {
         let index = try #require(driver.model.history.branches.firstIndex { $0.name == bar.name })
         let branch = driver.model.history.branches[index]
         for x in [bar.start, (bar.start + bar.end) / 2, bar.end] {
-          var other = driver
-          other.resize(columns, rows)
-          other.mouse(.press, bar.x + x, bar.y)
+          var clickedDriver = driver
+          clickedDriver.resize(columns, rows)
+          clickedDriver.mouse(.press, bar.x + x, bar.y)
           #expect(
-            other.model.history.branch == index
-              && other.model.tabs[TimelineTab.self].choice == index)
-          let step = other.model.history.step
+            clickedDriver.model.history.branch == index
+              && clickedDriver.model.tabs[TimelineTab.self].selectedBranch == index)
+          let step = clickedDriver.model.history.step
           #expect((branch.fork...branch.end).contains(step))
           if x == bar.end { #expect(step == branch.end) }
         }
-        var other = driver
-        other.resize(columns, rows)
-        other.mouse(.press, 4, bar.y)
-        #expect(other.model.tabs[TimelineTab.self].choice == index)
-        #expect(other.model.history.branch == driver.model.history.branch)
+        var clickedDriver = driver
+        clickedDriver.resize(columns, rows)
+        clickedDriver.mouse(.press, 4, bar.y)
+        #expect(clickedDriver.model.tabs[TimelineTab.self].selectedBranch == index)
+        #expect(clickedDriver.model.history.branch == driver.model.history.branch)
       }
     }
   }
@@ -117,11 +119,12 @@ import Testing
     for (columns, rows) in PictureTests.sizes + [(60, 18)] {
       for _ in 0..<31 { driver.press(.up) }
       for _ in 0..<31 {
-        let name = driver.model.history.branches[driver.model.tabs[TimelineTab.self].choice].name
-        let chosen = driver.picture(columns, rows).text.split(separator: "\n").first {
+        let name = driver.model.history.branches[driver.model.tabs[TimelineTab.self].selectedBranch]
+          .name
+        let selectedRow = driver.render(columns, rows).text.split(separator: "\n").first {
           $0.hasPrefix(" ►")
         }
-        #expect(chosen?.contains(name.prefix(5)) == true, "\(name) at \(columns)x\(rows)")
+        #expect(selectedRow?.contains(name.prefix(5)) == true, "\(name) at \(columns)x\(rows)")
         driver.press(.down)
       }
     }
@@ -132,7 +135,7 @@ import Testing
   {
     var driver = try ScreenDriver()
     driver.press(.step, times: 12)
-    #expect(driver.onTree(60, 18).contains("  branch 0"))
+    #expect(driver.timelineTabText(60, 18).contains("  branch 0"))
     for number in 1...30 {
       driver.press(.left)
       driver.command("delay R0>R1 \(number)ms")
@@ -141,16 +144,17 @@ import Testing
     try #require(driver.model.history.branches.count == 31)
     for (columns, rows) in PictureTests.sizes + [(60, 18)] {
       #expect(
-        driver.onTree(columns, rows).contains(" delay-R0-30 "), "\(driver.onTree(columns, rows))")
-      #expect(driver.onTree(columns, rows).contains(" delay-R0-29 "))
+        driver.timelineTabText(columns, rows).contains(" delay-R0-30 "),
+        "\(driver.timelineTabText(columns, rows))")
+      #expect(driver.timelineTabText(columns, rows).contains(" delay-R0-29 "))
     }
   }
 
   @Test func `the selected branch stays selected when another branch is deleted`() throws {
-    var driver = try ScreenDriver.tree()
+    var driver = try ScreenDriver.withBranches()
     driver.command("goto main")
     driver.press(.character("T"))
-    while driver.model.history.branches[driver.model.tabs[TimelineTab.self].choice].name
+    while driver.model.history.branches[driver.model.tabs[TimelineTab.self].selectedBranch].name
       != "silence-R1"
     {
       driver.press(.down)
@@ -158,15 +162,16 @@ import Testing
     driver.command("forget crash-R0")
     #expect(driver.model.history.branches.count == 3)
     #expect(
-      driver.model.history.branches[driver.model.tabs[TimelineTab.self].choice].name == "silence-R1"
+      driver.model.history.branches[driver.model.tabs[TimelineTab.self].selectedBranch].name
+        == "silence-R1"
     )
     driver.press(.enter)
     #expect(driver.shows("silence-R1: branch 3 of 3"), "\(driver.text)")
   }
 
   @Test func `the notes of the chosen branch are listed, with their steps`() throws {
-    var driver = try ScreenDriver.tree()
-    try driver.note("R2 stays up here")
+    var driver = try ScreenDriver.withBranches()
+    try driver.addNote("R2 stays up here")
     driver.press(.character("T"))
     #expect(driver.shows("\(driver.model.history.step)  \"R2 stays up here\""))
     driver.press(.up)
@@ -177,7 +182,7 @@ import Testing
 extension ScreenDriver {
   /// Returns a driver on the Timeline tab with the main branch and three others, one of them
   /// nested.
-  static func tree() throws -> ScreenDriver {
+  static func withBranches() throws -> ScreenDriver {
     var driver = try ScreenDriver()
     driver.command("crash R2")
     driver.command("request bob append x b")
@@ -198,10 +203,10 @@ extension ScreenDriver {
   }
 
   /// Returns the text of the Timeline tab at the given size.
-  func onTree(_ columns: Int, _ rows: Int) -> String {
+  func timelineTabText(_ columns: Int, _ rows: Int) -> String {
     var driver = self
     driver.press(.character("T"))
-    return driver.picture(columns, rows).text
+    return driver.render(columns, rows).text
   }
 
   struct Bar {
@@ -215,10 +220,10 @@ extension ScreenDriver {
 
   /// Returns the branch bars of the Timeline tab, parsed from the screen.
   func bars(_ columns: Int, _ rows: Int) -> [Bar] {
-    let lines = picture(columns, rows).text.split(separator: "\n", omittingEmptySubsequences: false)
+    let lines = render(columns, rows).text.split(separator: "\n", omittingEmptySubsequences: false)
     let names = Set(model.history.branches.map(\.name))
     guard let heading = lines.first(where: { $0.contains("branch ") && $0.contains(" exec") }),
-      let zero = Array(heading).firstIndex(of: "0")
+      let originColumn = Array(heading).firstIndex(of: "0")
     else { return [] }
     return lines.enumerated().compactMap { y, line in
       let cells = Array(line)
@@ -227,11 +232,12 @@ extension ScreenDriver {
       let name = words.compactMap { word in
         names.first { $0 == word || word.hasSuffix("…") && $0.hasPrefix(word.dropLast()) }
       }.first
-      guard let name, line.contains(" v"), y < rows - 5, cells.count > zero,
-        let start = cells.indices.first(where: { $0 >= zero && "├└".contains(cells[$0]) }),
+      guard let name, line.contains(" v"), y < rows - 5, cells.count > originColumn,
+        let start = cells.indices.first(where: { $0 >= originColumn && "├└".contains(cells[$0]) }),
         let end = cells.indices.last(where: { $0 > start && "┤●".contains(cells[$0]) })
       else { return nil }
-      return Bar(name: name, x: zero, y: y, start: start - zero, end: end - zero)
+      return Bar(
+        name: name, x: originColumn, y: y, start: start - originColumn, end: end - originColumn)
     }
   }
 }

@@ -15,7 +15,9 @@ import Testing
     return driver
   }
 
-  @Test func `a genuine VIEW-CHANGE stays listed beside the forged one after the view starts`() throws {
+  @Test func `a genuine VIEW-CHANGE stays listed beside the forged one after the view starts`()
+    throws
+  {
     try lesson(at: 4).expect(
       "R0 ◆ (1) forged 0 made-up rejected rejected rejected", "R0 ◆ (2) not in V 0 A (0) own")
   }

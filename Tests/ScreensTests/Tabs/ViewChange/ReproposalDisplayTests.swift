@@ -19,13 +19,13 @@ import Testing
       "cut REQUEST *>R1", "crash R0", "run 6s", "heal", "restart R0", "request bob append x b",
       "run 2s",
     ] { driver.command(line) }
-    var told = 0
+    var checkedSteps = 0
     for step in 1...driver.model.history.end {
       driver.model.goTo(step: step)
       driver.press(.character("V"))
       let table = driver.model.viewChangeTable
       guard !table.record.newViews.isEmpty else { continue }
-      told += 1
+      checkedSteps += 1
       let row = try #require(table.derivations[0].rows.first)
       let holders = row.proofs[0].holders.map(\.description).joined(separator: " ")
       let reason = ViewChangeDrawing(scene: driver.scene, tab: ViewChangeTab()).captions(of: table)
@@ -36,7 +36,7 @@ import Testing
       #expect(reason.contains(#/R1 ha[sd] only the digest of A/#), "\(step): \(reason)")
       #expect(driver.shows("seq 1 gets A"), "\(step): \(driver.text)")
     }
-    #expect(told > 40)
+    #expect(checkedSteps > 40)
   }
 
   @Test func `a NEW-VIEW's set O is judged by the rules in force when it was sent`() throws {

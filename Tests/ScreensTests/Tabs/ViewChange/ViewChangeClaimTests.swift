@@ -21,8 +21,8 @@ import Testing
   )
     throws
   {
-    let picture = try driver("undecided").picture(columns, rows)
-    try expectGolden(picture, "viewchange-claims-\(columns)x\(rows)")
+    let screen = try driver("undecided").render(columns, rows)
+    try expectGolden(screen, "viewchange-claims-\(columns)x\(rows)")
   }
 
   @Test(arguments: [
@@ -33,9 +33,11 @@ import Testing
     ("unconfirmed", "R2 cannot verify R3's VIEW-CHANGE in the NEW-VIEW"),
     ("rolled-back", "R0, R1, R2 and R3 rolled back the tentative execution of A at seq 1"),
   ])
-  func `the View change tab says what a replica is waiting for`(_ name: String, _ words: String) throws {
-    let text = try driver(name).picture(80, name == "rolled-back" ? 30 : 24).text
-    #expect(text.told(words), "\(text)")
+  func `the View change tab says what a replica is waiting for`(_ name: String, _ words: String)
+    throws
+  {
+    let text = try driver(name).render(80, name == "rolled-back" ? 30 : 24).text
+    #expect(text.containsWords(words), "\(text)")
   }
 
   @Test func `a NEW-VIEW that is accepted after being held back is shown as verified`() throws {
@@ -54,19 +56,22 @@ import Testing
     ("checkpoint-choice", "Starts from checkpoint 5, as checkpoint-choice is disabled"),
     ("vouched-prepared", "seq 1 gets d6c3: vouched-prepared is disabled"),
   ])
-  func `the View change tab shows the effect of a disabled rule`(_ rule: String, _ words: String) throws {
-    let text = try ViewChangeTabTests.demo("rules/\(rule)", stop: 20).picture(120, 36).text
-    #expect(text.told(words), "\(text)")
+  func `the View change tab shows the effect of a disabled rule`(_ rule: String, _ words: String)
+    throws
+  {
+    let text = try ViewChangeTabTests.demo("rules/\(rule)", stop: 20).render(120, 36).text
+    #expect(text.containsWords(words), "\(text)")
   }
 
-  @Test func `a faulty replica's VIEW-CHANGE is listed only as sent, with its false claim`() throws {
+  @Test func `a faulty replica's VIEW-CHANGE is listed only as sent, with its false claim`() throws
+  {
     let scenario = try Scenario(parsing: Checkout.text(of: "demos/35-why-macs.pbft"))
     var driver = try ScreenDriver(lesson: Lesson(scenario))
     let problem = driver.model.playLesson(to: 11)
     try #require(problem == nil)
-    let text = driver.picture(80, 24).text
-    #expect(text.told("R3 ◆ forged 0 D (0)") && !text.told("R3 ◆ ("), "\(text)")
-    #expect(text.told("NEW-VIEW (O) 0 A B null D"), "\(text)")
+    let text = driver.render(80, 24).text
+    #expect(text.containsWords("R3 ◆ forged 0 D (0)") && !text.containsWords("R3 ◆ ("), "\(text)")
+    #expect(text.containsWords("NEW-VIEW (O) 0 A B null D"), "\(text)")
   }
 
   @Test func `the View change tab explains why one claim is chosen and another fails`() throws {
@@ -74,10 +79,10 @@ import Testing
       "n=7 auth=macs latency=60ms", "run 500ms", "misbehave R2 invent-prepared", "crash R0",
       "request bob append x b", "run until R3 view 1")
     driver.press(.character("V"))
-    let text = driver.picture(120, 36).text
+    let text = driver.render(120, 36).text
     #expect(
-      text.told("seq 1 gets A: 3 or more pre-prepared A, and 5 or more claim nothing")
-        && text.told("R2's claim of B fails: only R2"), "\(text)")
+      text.containsWords("seq 1 gets A: 3 or more pre-prepared A, and 5 or more claim nothing")
+        && text.containsWords("R2's claim of B fails: only R2"), "\(text)")
   }
 
   @Test func `a gap in the NEW-VIEW is shown as a null request, with seven replicas`() throws {
@@ -86,11 +91,11 @@ import Testing
       "crash R0", "run until R3 view 1")
     driver.press(.character("V"))
     for (columns, rows) in [(80, 24), (120, 36)] {
-      let text = driver.picture(columns, rows).text
+      let text = driver.render(columns, rows).text
       #expect(
-        text.told("NEW-VIEW (O) 0 null B") && text.told("seq 1 gets null"),
+        text.containsWords("NEW-VIEW (O) 0 null B") && text.containsWords("seq 1 gets null"),
         "\(text)")
-      #expect(text.told("R2 timed out 0 A (Q) B (0)"), "\(text)")
+      #expect(text.containsWords("R2 timed out 0 A (Q) B (0)"), "\(text)")
     }
   }
 
@@ -102,17 +107,18 @@ import Testing
     for seed in UInt64(1)...6 {
       var fuzzer = try ViewChangeFuzzer(seed, replicas: replicas, usesMACs: true)
       for _ in 0..<5 {
-        for _ in 0..<12 { try fuzzer.act() }
-        for own in fuzzer.world.replicas where !fuzzer.world.isFaulty(own.id) && own.view > View(0)
-        {
-          let record = fuzzer.story(of: own.view)
+        for _ in 0..<12 { try fuzzer.performRandomCommand() }
+        for replica in fuzzer.world.replicas
+        where !fuzzer.world.isFaulty(replica.id) && replica.view > View(0) {
+          let record = fuzzer.record(of: replica.view)
           // Fresh MACs do not make a different message.
-          #expect(record.viewChanges.count { $0.sender == own.id } <= 1, "seed \(seed)")
-          guard own.isPrimary, !fuzzer.world.isCrashed(own.id) else { continue }
+          #expect(record.viewChanges.count { $0.sender == replica.id } <= 1, "seed \(seed)")
+          guard replica.isPrimary, !fuzzer.world.isCrashed(replica.id) else { continue }
           compared += 1
           let derivation = try #require(record.derivations(in: fuzzer.world).first)
-          let used = own.isActive ? own.newView?.viewChanges : own.acknowledgedViewChanges
-          #expect(derivation.members == used && derivation.isRight, "seed \(seed)")
+          let used =
+            replica.isActive ? replica.newView?.viewChanges : replica.acknowledgedViewChanges
+          #expect(derivation.viewChanges == used && derivation.isCorrect, "seed \(seed)")
         }
         let text = Model(history: fuzzer.history).viewChangeLines(for: [])?.joined(separator: "\n")
         #expect(text?.contains(#/proof|certificate|signed|signature/#) == false, "\(text ?? "")")

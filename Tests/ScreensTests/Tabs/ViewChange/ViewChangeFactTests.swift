@@ -13,42 +13,42 @@ import Testing
       _ replicas: Int
     ) throws
   {
-    var compared = (held: 0, coming: 0, refused: 0, late: 0, lost: 0)
+    var compared = (stored: 0, inFlight: 0, refused: 0, late: 0, lost: 0)
     for seed in 1...25 {
       var fuzzer = try ViewChangeFuzzer(UInt64(seed), replicas: replicas)
       for round in 0..<60 {
-        try fuzzer.act()
-        let place = Comment(rawValue: "seed \(seed), n = \(replicas), round \(round)")
+        try fuzzer.performRandomCommand()
+        let context = Comment(rawValue: "seed \(seed), n = \(replicas), round \(round)")
         let world = fuzzer.world
-        for view in ViewChangeRecord.views(in: fuzzer.past).all {
-          let story = fuzzer.story(of: view)
+        for view in ViewChangeRecord.views(in: fuzzer.viewChangeEvents).all {
+          let record = fuzzer.record(of: view)
           for replica in world.replicas {
             if !world.isCrashed(replica.id) {
-              compared.held += checkHeld(story, replica, place)
+              compared.stored += checkStoredViewChanges(record, replica, context)
             }
-            for sent in story.viewChanges {
-              let arrival = sent.arrival(at: replica.id)
-              let last = fuzzer.last(of: sent.content, at: replica.id)
-              switch arrival.fate {
+            for viewChange in record.viewChanges {
+              let arrival = viewChange.arrival(at: replica.id)
+              let lastEvent = fuzzer.lastEvent(of: viewChange.content, at: replica.id)
+              switch arrival.status {
               case .onItsWay(let arrives):
                 let copy = world.inFlight.first { $0.id == arrival.id }
-                #expect(copy?.due == arrives && copy?.to == .replica(replica.id), place)
-                #expect(copy?.message == .viewChange(sent.content), place)
-                compared.coming += 1
+                #expect(copy?.due == arrives && copy?.to == .replica(replica.id), context)
+                #expect(copy?.message == .viewChange(viewChange.content), context)
+                compared.inFlight += 1
               case .held:
-                #expect(world.inFlight.first { $0.id == arrival.id }?.isHeld == true, place)
-              case .judged(let finding) where finding.verdict == .refused:
+                #expect(world.inFlight.first { $0.id == arrival.id }?.isHeld == true, context)
+              case .judged(let result) where result.verdict == .refused:
                 // A rejected VIEW-CHANGE stays rejected, however often it is resent.
-                let findings = fuzzer.findings(on: sent.content, at: replica.id)
-                #expect(finding.verdict == .refused && findings.contains(finding), place)
+                let results = fuzzer.results(for: viewChange.content, at: replica.id)
+                #expect(result.verdict == .refused && results.contains(result), context)
                 compared.refused += 1
-              case .judged(let finding) where finding.mark == .late:
-                let findings = fuzzer.findings(on: sent.content, at: replica.id)
-                #expect(findings.contains { $0.verdict == .nothingNew }, place)
+              case .judged(let result) where result.deliveryCategory == .late:
+                let results = fuzzer.results(for: viewChange.content, at: replica.id)
+                #expect(results.contains { $0.verdict == .nothingNew }, context)
                 compared.late += 1
               case .lost(let loss):
-                guard case .drop(_, _, _, _, loss)? = last else {
-                  Issue.record(place)
+                guard case .drop(_, _, _, _, loss)? = lastEvent else {
+                  Issue.record(context)
                   continue
                 }
                 compared.lost += 1
@@ -59,7 +59,7 @@ import Testing
         }
       }
     }
-    #expect(compared.held > 100 && compared.coming > 100, "\(compared)")
+    #expect(compared.stored > 100 && compared.inFlight > 100, "\(compared)")
     #expect(compared.refused > 0 && compared.late > 20 && compared.lost > 20, "\(compared)")
   }
 
@@ -67,21 +67,24 @@ import Testing
   /// those that their sender has since replaced.
   ///
   /// Returns how many are stored.
-  private func checkHeld(_ story: ViewChangeRecord, _ replica: Replica, _ comment: Comment) -> Int {
-    guard replica.view == story.view, !replica.isActive else { return 0 }
+  private func checkStoredViewChanges(
+    _ record: ViewChangeRecord, _ replica: Replica, _ comment: Comment
+  ) -> Int {
+    guard replica.view == record.view, !replica.isActive else { return 0 }
     var count = 0
-    for sent in story.viewChanges where sent.sender != replica.id {
-      let isHeld = replica.viewChanges.contains(sent.content)
+    for viewChange in record.viewChanges where viewChange.sender != replica.id {
+      let isStored = replica.viewChanges.contains(viewChange.content)
       let isReplaced = replica.viewChanges.contains {
-        $0.replica == sent.sender && $0 != sent.content
+        $0.replica == viewChange.sender && $0 != viewChange.content
       }
-      let counts = sent.arrival(at: replica.id).counts
-      #expect(isHeld ? counts : !counts || isReplaced, comment)
-      count += isHeld ? 1 : 0
+      let isCounted = viewChange.arrival(at: replica.id).isCounted
+      #expect(isStored ? isCounted : !isCounted || isReplaced, comment)
+      count += isStored ? 1 : 0
     }
-    for held in replica.viewChanges where held.view == story.view && held.replica == replica.id {
-      let own = story.viewChanges.first { $0.content == held }
-      #expect(own?.arrival(at: replica.id).fate == .own, comment)
+    for stored in replica.viewChanges
+    where stored.view == record.view && stored.replica == replica.id {
+      let ownMessage = record.viewChanges.first { $0.content == stored }
+      #expect(ownMessage?.arrival(at: replica.id).status == .own, comment)
     }
     return count
   }
@@ -90,36 +93,39 @@ import Testing
   func `the derived set O matches a reference computation, and its preview matches V`(
     _ replicas: Int
   ) throws {
-    var (sent, wrong, previews) = (0, 0, 0)
+    var (correctCount, wrongCount, previews) = (0, 0, 0)
     for seed in 101...140 {
       var fuzzer = try ViewChangeFuzzer(UInt64(seed), replicas: replicas)
-      for _ in 0..<60 { try fuzzer.act() }
-      let place = Comment(rawValue: "seed \(seed), n = \(replicas)")
+      for _ in 0..<60 { try fuzzer.performRandomCommand() }
+      let context = Comment(rawValue: "seed \(seed), n = \(replicas)")
       let world = fuzzer.world
-      for view in ViewChangeRecord.views(in: fuzzer.past).all {
-        let story = fuzzer.story(of: view)
-        for newView in story.newViews {
+      for view in ViewChangeRecord.views(in: fuzzer.viewChangeEvents).all {
+        let record = fuzzer.record(of: view)
+        for newView in record.newViews {
           let derivation = NewViewDerivation(
             from: newView.content.viewChanges, newView, rulesOff: world.rulesOff,
             under: world.settings)
           // Recompute O independently: each sequence number gets the digest prepared in the highest
           // view in V.
-          let plain = plainO(newView.content.viewChanges)
-          let told = derivation.selection.rows.map { "\($0.sequence) \($0.digest)" }
-          #expect(told == plain, place)
+          let reference = referenceO(newView.content.viewChanges)
+          let derived = derivation.selection.rows.map { "\($0.sequence) \($0.digest)" }
+          #expect(derived == reference, context)
           let proposed = newView.content.prePrepares.map { "\($0.sequence) \($0.digest)" }
-          #expect(derivation.isRight == (proposed == plain), place)
-          #expect(derivation.rows.contains(where: \.isWrong) == (proposed != plain), place)
-          if derivation.isRight { sent += 1 } else { wrong += 1 }
+          #expect(derivation.isCorrect == (proposed == reference), context)
+          #expect(derivation.rows.contains(where: \.isWrong) == (proposed != reference), context)
+          if derivation.isCorrect { correctCount += 1 } else { wrongCount += 1 }
           // Every replica that entered the view used this O.
-          for entry in story.entered.compactMap({ $0?.selection }) where story.newViews.count == 1 {
-            #expect(entry == derivation.selection, place)
+          for entry in record.viewEntries.compactMap({ $0?.selection })
+          where record.newViews.count == 1 {
+            #expect(entry == derivation.selection, context)
           }
-          previews += checkPreview(fuzzer, story, newView, place)
+          previews += checkPreview(fuzzer, record, newView, context)
         }
       }
     }
-    #expect(sent > 20 && previews > 10, "\(sent) right, \(wrong) wrong, \(previews) previews")
+    #expect(
+      correctCount > 20 && previews > 10,
+      "\(correctCount) right, \(wrongCount) wrong, \(previews) previews")
   }
 
   /// Checks that, one step before the NEW-VIEW, the record lists the VIEW-CHANGEs that the new
@@ -127,26 +133,27 @@ import Testing
   ///
   /// Returns 1 if the check applied, and 0 otherwise.
   private func checkPreview(
-    _ fuzzer: ViewChangeFuzzer, _ story: ViewChangeRecord, _ newView: TrackedMessage<NewView>,
+    _ fuzzer: ViewChangeFuzzer, _ record: ViewChangeRecord, _ newView: TrackedMessage<NewView>,
     _ comment: Comment
   ) -> Int {
     let world = fuzzer.history.world(at: newView.step - 1)
-    let before = ViewChangeRecord(of: story.view, fuzzer.past, in: world)
-    guard world.replicas[newView.sender.index].view == story.view,
+    let before = ViewChangeRecord(of: record.view, fuzzer.viewChangeEvents, in: world)
+    guard world.replicas[newView.sender.index].view == record.view,
       !world.isFaulty(newView.sender)
     else { return 0 }
-    let held = before.gathered(in: world)
-    #expect(held.count == world.settings.needs.newView - 1, comment)
-    #expect(held.allSatisfy(newView.content.viewChanges.contains), comment)
+    let collected = before.provisionalViewChanges(in: world)
+    #expect(collected.count == world.settings.needs.newView - 1, comment)
+    #expect(collected.allSatisfy(newView.content.viewChanges.contains), comment)
     #expect(
       before.progress(of: newView.sender, in: world)
-        == .collects(have: held.count, need: world.settings.need(.newView)), comment)
+        == .collectingViewChanges(
+          have: collected.count, need: world.settings.voteRequirement(for: .newView)), comment)
     return 1
   }
 
-  private func plainO(_ members: [ViewChange]) -> [String] {
-    let low = members.map(\.stable.sequence.number).max() ?? 0
-    let proofs = members.flatMap(\.prepared)
+  private func referenceO(_ viewChanges: [ViewChange]) -> [String] {
+    let low = viewChanges.map(\.stable.sequence.number).max() ?? 0
+    let proofs = viewChanges.flatMap(\.prepared)
     let high = max(proofs.map(\.sequence.number).max() ?? low, low)
     return (low..<high).map { number in
       let n = number + 1
@@ -156,27 +163,32 @@ import Testing
   }
 
   @Test(arguments: [4, 7])
-  func `the record of when each replica requested and entered a view matches the trace`(_ replicas: Int) throws {
+  func `the record of when each replica requested and entered a view matches the trace`(
+    _ replicas: Int
+  ) throws {
     var (joins, timeouts) = (0, 0)
     for seed in 201...215 {
       var fuzzer = try ViewChangeFuzzer(UInt64(seed), replicas: replicas)
-      for _ in 0..<50 { try fuzzer.act() }
-      let place = Comment(rawValue: "seed \(seed), n = \(replicas)")
-      for view in ViewChangeRecord.views(in: fuzzer.past).all {
-        let story = fuzzer.story(of: view)
+      for _ in 0..<50 { try fuzzer.performRandomCommand() }
+      let context = Comment(rawValue: "seed \(seed), n = \(replicas)")
+      for view in ViewChangeRecord.views(in: fuzzer.viewChangeEvents).all {
+        let record = fuzzer.record(of: view)
         for id in fuzzer.world.cluster.replicas {
-          let asked = fuzzer.traceEvents.first { $0.kind.begins(view, at: id, active: false) }
-          let entered = fuzzer.traceEvents.last { $0.kind.begins(view, at: id, active: true) }
-          #expect(story.asked[id.index]?.time == asked?.time, place)
-          #expect(story.entered[id.index]?.time == entered?.time, place)
-          guard let asked else { continue }
+          let requestEvent = fuzzer.traceEvents.first {
+            $0.kind.begins(view, at: id, active: false)
+          }
+          let entryEvent = fuzzer.traceEvents.last { $0.kind.begins(view, at: id, active: true) }
+          #expect(record.initiations[id.index]?.time == requestEvent?.time, context)
+          #expect(record.viewEntries[id.index]?.time == entryEvent?.time, context)
+          guard let requestEvent else { continue }
           // The replica joined if the f + 1 rule was satisfied in the same step; otherwise its
           // timer expired.
           let joined = fuzzer.traceEvents.contains {
-            guard case .observed(.replica(id), .held(let finding)) = $0.kind else { return false }
-            return $0.step == asked.step && finding.rule == .join && finding.verdict == .accepted
+            guard case .observed(.replica(id), .held(let result)) = $0.kind else { return false }
+            return $0.step == requestEvent.step && result.rule == .join
+              && result.verdict == .accepted
           }
-          #expect(story.asked[id.index]?.cause == (joined ? .joining : .timeout), place)
+          #expect(record.initiations[id.index]?.cause == (joined ? .joining : .timeout), context)
           if joined { joins += 1 } else { timeouts += 1 }
         }
       }
@@ -185,41 +197,45 @@ import Testing
   }
 
   @Test(arguments: [4, 7])
-  func `each replica's view-change progress and missing messages match its state`(_ replicas: Int) throws {
-    var seen: Set<String> = []
+  func `each replica's view-change progress and missing messages match its state`(_ replicas: Int)
+    throws
+  {
+    var statesSeen: Set<String> = []
     for seed in 301...320 {
       var fuzzer = try ViewChangeFuzzer(UInt64(seed), replicas: replicas)
       for round in 0..<50 {
-        try fuzzer.act()
-        let place = Comment(rawValue: "seed \(seed), n = \(replicas), round \(round)")
+        try fuzzer.performRandomCommand()
+        let context = Comment(rawValue: "seed \(seed), n = \(replicas), round \(round)")
         let world = fuzzer.world
-        guard let view = ViewChangeRecord.views(in: fuzzer.past).latest else { continue }
-        let story = fuzzer.story(of: view)
-        for own in world.replicas {
-          let standing = story.progress(of: own.id, in: world)
-          let held = Set(own.viewChanges.filter { $0.view >= view }.map(\.replica))
-          seen.insert("\(standing)".prefix { $0 != "(" }.description)
-          switch standing {
-          case .crashed: #expect(world.isCrashed(own.id), place)
-          case .beyond(let other, _): #expect(own.view == other && other > view, place)
-          case .works: #expect(own.view == view && own.isActive, place)
-          case .notAsked: #expect(own.view < view, place)
-          case .collects(let have, let need):
-            #expect(own.isPrimary && !own.isActive && have <= need.now, place)
-            let lacks = Set(story.missingViewChanges(own.id, in: world).map(\.sender))
-            let exact = own.viewChanges.filter { $0.view == view }.map(\.replica)
-            #expect(lacks.union(exact) == Set(world.cluster.replicas), place)
-          case .obstructed, .verifies: #expect(world.settings.usesMACs, place)
-          case .waitsForOthers(let have, let need):
-            #expect(have == held.count && have < need.now, place)
-            let lacks = Set(story.missingViewChanges(own.id, in: world).map(\.sender))
-            #expect(lacks == Set(world.cluster.replicas).subtracting(held), place)
-          case .waitsForNewView(let fate):
-            #expect(held.count >= world.settings.needs.quorum || fate != nil, place)
+        guard let view = ViewChangeRecord.views(in: fuzzer.viewChangeEvents).latest else {
+          continue
+        }
+        let record = fuzzer.record(of: view)
+        for replica in world.replicas {
+          let progress = record.progress(of: replica.id, in: world)
+          let senders = Set(replica.viewChanges.filter { $0.view >= view }.map(\.replica))
+          statesSeen.insert("\(progress)".prefix { $0 != "(" }.description)
+          switch progress {
+          case .crashed: #expect(world.isCrashed(replica.id), context)
+          case .inHigherView(let other, _): #expect(replica.view == other && other > view, context)
+          case .active: #expect(replica.view == view && replica.isActive, context)
+          case .inLowerView: #expect(replica.view < view, context)
+          case .collectingViewChanges(let have, let need):
+            #expect(replica.isPrimary && !replica.isActive && have <= need.effectiveCount, context)
+            let missingSenders = Set(record.missingViewChanges(replica.id, in: world).map(\.sender))
+            let sendersForView = replica.viewChanges.filter { $0.view == view }.map(\.replica)
+            #expect(missingSenders.union(sendersForView) == Set(world.cluster.replicas), context)
+          case .obstructed, .verifyingViewChanges: #expect(world.settings.usesMACs, context)
+          case .waitsForViewChanges(let have, let need):
+            #expect(have == senders.count && have < need.effectiveCount, context)
+            let missingSenders = Set(record.missingViewChanges(replica.id, in: world).map(\.sender))
+            #expect(missingSenders == Set(world.cluster.replicas).subtracting(senders), context)
+          case .waitsForNewView(let deliveryStatus):
+            #expect(senders.count >= world.settings.needs.quorum || deliveryStatus != nil, context)
           }
         }
       }
     }
-    #expect(seen.count >= 6, "\(seen.sorted())")
+    #expect(statesSeen.count >= 6, "\(statesSeen.sorted())")
   }
 }

@@ -29,7 +29,7 @@ struct ViewChangeFuzzer {
 
   private mutating func below(_ bound: Int) -> Int { Int(random.next() % UInt64(bound)) }
 
-  mutating func act() throws {
+  mutating func performRandomCommand() throws {
     let replica = ReplicaID(below(world.cluster.replicaCount))
     let other = ReplicaID(below(world.cluster.replicaCount))
     let inFlight = world.inFlight
@@ -55,7 +55,7 @@ struct ViewChangeFuzzer {
       default: .run(.milliseconds(20 + below(400)))
       }
     // Skip a command that is not possible in the current state.
-    guard world.obstacle(to: command) == nil else { return }
+    guard world.validationError(for: command) == nil else { return }
     let events = try history.perform(command)
     traceEvents += events
     for event in events {
@@ -69,21 +69,23 @@ struct ViewChangeFuzzer {
   }
 
   /// Returns the record of the change to `view` that the View change tab displays.
-  func story(of view: View) -> ViewChangeRecord { ViewChangeRecord(of: view, past, in: world) }
+  func record(of view: View) -> ViewChangeRecord {
+    ViewChangeRecord(of: view, viewChangeEvents, in: world)
+  }
 
-  var past: ArraySlice<TraceEvent> {
-    var memory = EventArchive(of: .viewChanges)
-    memory.follow(history)
-    return memory.past(of: history)
+  var viewChangeEvents: ArraySlice<TraceEvent> {
+    var archive = EventArchive(of: .viewChanges)
+    archive.follow(history)
+    return archive.past(of: history)
   }
 }
 
 extension ViewChangeFuzzer {
   /// Returns the result of each delivery of a VIEW-CHANGE to a replica.
-  func findings(on content: ViewChange, at replica: ReplicaID) -> [RuleResult] {
+  func results(for content: ViewChange, at replica: ReplicaID) -> [RuleResult] {
     traceEvents.compactMap {
-      if case .receive(_, .viewChange(content), _, .replica(replica), let finding) = $0.kind {
-        finding
+      if case .receive(_, .viewChange(content), _, .replica(replica), let result) = $0.kind {
+        result
       } else {
         nil
       }
@@ -91,7 +93,7 @@ extension ViewChangeFuzzer {
   }
 
   /// Returns the latest delivery or loss of a VIEW-CHANGE addressed to a replica.
-  func last(of content: ViewChange, at replica: ReplicaID) -> TraceEvent.Kind? {
+  func lastEvent(of content: ViewChange, at replica: ReplicaID) -> TraceEvent.Kind? {
     lastEvents[.replica(replica)]?[content]
   }
 }

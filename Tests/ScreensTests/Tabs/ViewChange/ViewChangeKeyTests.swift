@@ -12,7 +12,7 @@ extension ViewChangeTabTests {
   @Test func `the arrows visit every delivery and sequence number, and Tab moves along a row`()
     throws
   {
-    var driver = try Self.crash(stop: 6)
+    var driver = try Self.crashDemo(stop: 6)
     var names: [String] = []
     for _ in 0..<12 {
       driver.press(.down)
@@ -31,7 +31,7 @@ extension ViewChangeTabTests {
   }
 
   @Test func `Enter twice shows the details of the selection, and M its message`() throws {
-    var driver = try Self.crash(stop: 6)
+    var driver = try Self.crashDemo(stop: 6)
     driver.resize(120, 36)
     driver.keys("2 enter enter")
     driver.expect(
@@ -58,13 +58,13 @@ extension ViewChangeTabTests {
     #expect(driver.shows("Change to view 2"))
     let lines = driver.text.split(separator: "\n", omittingEmptySubsequences: false)
     let row = try #require(lines.firstIndex { $0.contains("views") })
-    let one = try #require(lines[row].range(of: " 1 [2]"))
-    let x = lines[row].distance(from: lines[row].startIndex, to: one.lowerBound) + 1
+    let viewOneRange = try #require(lines[row].range(of: " 1 [2]"))
+    let x = lines[row].distance(from: lines[row].startIndex, to: viewOneRange.lowerBound) + 1
     driver.resize(80, 24)
     driver.mouse(.press, x, row)
     #expect(driver.shows("Change to view 1"), "\(driver.text)")
     // With only one view change, the key shows a notice instead.
-    var other = try Self.crash(stop: 6)
+    var other = try Self.crashDemo(stop: 6)
     other.press(.character("/"))
     #expect(other.shows("the change to view 1 is the only view change so far"))
   }
@@ -96,13 +96,13 @@ extension ViewChangeTabTests {
       driver.command("crash R0")
       driver.command("request bob append x b")
       driver.press(.character("V"))
-      for moment in 0..<4 {
-        driver.command(moment == 0 ? "run 10ms" : moment == 3 ? "run 6s" : "run 1100ms")
+      for stage in 0..<4 {
+        driver.command(stage == 0 ? "run 10ms" : stage == 3 ? "run 6s" : "run 1100ms")
         driver.press(.down, .down)
         for columns in [60, 80, 101, 160, 300] {
           for rows in [18, 24, 33, 100] {
             driver.resize(columns, rows)
-            let text = driver.picture(columns, rows).text
+            let text = driver.render(columns, rows).text
             #expect(text.contains("NEW-VIEW (O)"), "n = \(replicas), \(columns)x\(rows)")
             #expect(text.contains("Time passes."), "n = \(replicas), \(columns)x\(rows)")
           }
@@ -120,7 +120,7 @@ extension ViewChangeTabTests {
   }
 
   @Test func `the View change tab shows only what had happened by the current step`() throws {
-    var driver = try Self.crash(stop: 9)
+    var driver = try Self.crashDemo(stop: 9)
     #expect(driver.shows("R1, R2 and R3 entered view 1"))
     driver.press(.home)
     #expect(driver.shows("No view change yet"))

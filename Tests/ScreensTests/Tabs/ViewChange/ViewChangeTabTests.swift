@@ -10,7 +10,7 @@ import Testing
 /// Tests of the View change tab as a user sees and operates it.
 @Suite struct ViewChangeTabTests {
   /// Returns a driver on the View change tab, at the given stop of the primary-crash demo.
-  static func crash(stop: Int) throws -> ScreenDriver {
+  static func crashDemo(stop: Int) throws -> ScreenDriver {
     var driver = try ScreenDriver(lesson: Demo.crash.lesson)
     driver.press(.character(" "), times: stop)
     driver.press(.character("V"))
@@ -26,7 +26,7 @@ import Testing
 
   /// Returns a driver on the View change tab for seven replicas whose primary crashes, run until
   /// the condition holds.
-  static func seven(until condition: String) throws -> ScreenDriver {
+  static func sevenReplicas(until condition: String) throws -> ScreenDriver {
     var driver = try ScreenDriver(replicas: 7)
     driver.press(.step, times: 20)
     driver.command("crash R0")
@@ -40,20 +40,22 @@ import Testing
 
   @Test(arguments: [3, 5, 6, 8])
   func `each stage of a primary crash matches its golden file`(_ stop: Int) throws {
-    let driver = try Self.crash(stop: stop)
-    try expectGolden(driver.picture(80, 24), "viewchange-crash-\(stop)-80x24")
+    let driver = try Self.crashDemo(stop: stop)
+    try expectGolden(driver.render(80, 24), "viewchange-crash-\(stop)-80x24")
   }
 
   @Test(arguments: [(64, 20), (100, 28)])
-  func `the screen at the NEW-VIEW matches its golden files at other sizes`(_ columns: Int, _ rows: Int) throws {
-    var driver = try Self.crash(stop: 6)
-    try expectGolden(driver.picture(columns, rows), "viewchange-new-view-\(columns)x\(rows)")
+  func `the screen at the NEW-VIEW matches its golden files at other sizes`(
+    _ columns: Int, _ rows: Int
+  ) throws {
+    var driver = try Self.crashDemo(stop: 6)
+    try expectGolden(driver.render(columns, rows), "viewchange-new-view-\(columns)x\(rows)")
     guard columns == 100 else { return }
     driver.press(.character("i"))
-    let picture = driver.picture(columns, rows)
-    let isASCII = picture.text.unicodeScalars.allSatisfy { $0.isASCII }
+    let screen = driver.render(columns, rows)
+    let isASCII = screen.text.unicodeScalars.allSatisfy { $0.isASCII }
     #expect(isASCII)
-    try expectGolden(picture, "viewchange-new-view-100x28-ascii")
+    try expectGolden(screen, "viewchange-new-view-100x28-ascii")
   }
 
   @Test func `a wrong NEW-VIEW is shown as rejected, with the rule and its values`() throws {
@@ -64,28 +66,28 @@ import Testing
     driver.command("request bob append x b")
     driver.command("run until R2 refused new-view-computed")
     driver.press(.character("V"))
-    let picture = driver.picture(100, 28)
-    try expectGolden(picture, "viewchange-refused-100x28")
-    for text in [picture.text, driver.picture(80, 24).text] {
+    let screen = driver.render(100, 28)
+    try expectGolden(screen, "viewchange-refused-100x28")
+    for text in [screen.text, driver.render(80, 24).text] {
       #expect(
-        text.told(
+        text.containsWords(
           "NEW-VIEW: rejected by R2: the NEW-VIEW's PRE-PREPAREs (O) do not follow from its "
             + "VIEW-CHANGEs (V), with min-s = 0 and max-s = 1 (section 4.4)"), "\(text)")
     }
-    #expect(picture.text.contains("seq 1: the NEW-VIEW omits this seq, but V requires A"))
+    #expect(screen.text.contains("seq 1: the NEW-VIEW omits this seq, but V requires A"))
   }
 
   @Test func `with the NEW-VIEW check disabled, a wrong O is shown as accepted unchecked`() throws {
     let driver = try Self.demo("rules/new-view-computed", stop: 4)
-    let picture = driver.picture(160, 45)
-    #expect(picture.text.contains("accepted a wrong NEW-VIEW unchecked"))
+    let screen = driver.render(160, 45)
+    #expect(screen.text.contains("accepted a wrong NEW-VIEW unchecked"))
     // The NEW-VIEW that was sent is listed before the withheld one, and the two are not reported as
     // conflicting.
-    for text in [picture.text, driver.picture(80, 24).text] {
+    for text in [screen.text, driver.render(80, 24).text] {
       #expect(text.contains(#/NEW-VIEW 1 .*✗.*\n NEW-VIEW 2 .*withheld/#), "\(text)")
       #expect(!text.contains("different NEW-VIEWs"), "\(text)")
     }
-    #expect(picture.text.told("but V requires"))
+    #expect(screen.text.containsWords("but V requires"))
   }
 
   @Test
@@ -96,14 +98,14 @@ import Testing
     var driver = try ScreenDriver(
       "n=16 K=20 L=40", "load 100ms", "run 1500ms", "crash R0", "run until R1 view 1")
     driver.press(.character("V"))
-    driver.model.lookUpAll()
+    driver.model.finishHistoryScans()
     let table = driver.model.viewChangeTable
     #expect(table.sequences.count > 5 && table.items.count > 200)
     for (index, item) in table.items.enumerated()
     where index % 7 == 0 || index > table.items.count - 10 {
       _ = ViewChangeAction.choose(item).perform(on: &driver.model)
       for (columns, rows) in [(60, 18), (80, 24), (120, 36)] {
-        let text = driver.picture(columns, rows).text
+        let text = driver.render(columns, rows).text
         #expect(text.contains(#/\[[^\]\n]+\]/#) && text.contains("R1★"), "\(item)\n\(text)")
       }
     }
@@ -120,14 +122,14 @@ import Testing
     "conflict", "null", "lost", "false", "twice", "macs", "vr", "paxos", "waiting", "asking",
   ])
   func `typical view-change states match their golden files at 80x24`(_ name: String) throws {
-    try expectGolden(try Self.moment(name).picture(80, 24), "viewchange-moment-\(name)")
+    try expectGolden(try Self.driverInState(name).render(80, 24), "viewchange-moment-\(name)")
   }
 
   @Test(arguments: [(44, 16), (80, 24)])
   func `big mode shows the table and the view number`(_ columns: Int, _ rows: Int) throws {
-    var driver = try Self.moment("lost")
+    var driver = try Self.driverInState("lost")
     driver.keys("+")
-    try expectGolden(driver.picture(columns, rows), "viewchange-big-\(columns)x\(rows)")
+    try expectGolden(driver.render(columns, rows), "viewchange-big-\(columns)x\(rows)")
   }
 
   @Test func `big mode shows the old view as long as a quorum works in it`() throws {
@@ -139,9 +141,9 @@ import Testing
     driver.expect("new view ●○○")
   }
 
-  static func moment(_ name: String) throws -> ScreenDriver {
+  static func driverInState(_ name: String) throws -> ScreenDriver {
     let prepared = "cut COMMIT *>* v0; run 400ms; crash R0"
-    let moments = [
+    let states = [
       "waiting": ("", "step 4"), "asking": ("", "\(prepared); run until R2 changing 1"),
       "conflict": (
         "latency=60ms",
@@ -171,7 +173,7 @@ import Testing
         "run 500ms; request bob append x b; step 2; crash R0; fire R1 view-change; run until R1 sent ACCEPT"
       ),
     ]
-    let (settings, lines) = try #require(moments[name])
+    let (settings, lines) = try #require(states[name])
     var driver = try ScreenDriver(settings)
     for line in lines.split(separator: "; ") {
       driver.command(String(line))
@@ -190,9 +192,9 @@ import Testing
     driver.command("fire R2 view-change")
     driver.command("run until R1 view 1")
     driver.press(.character("V"))
-    let picture = driver.picture(100, 28)
-    try expectGolden(picture, "viewchange-two-faced-100x28")
-    #expect(picture.text.contains("R3 ◆ (1)") && picture.text.contains("R3 ◆ (2)"))
+    let screen = driver.render(100, 28)
+    try expectGolden(screen, "viewchange-two-faced-100x28")
+    #expect(screen.text.contains("R3 ◆ (1)") && screen.text.contains("R3 ◆ (2)"))
   }
 
   @Test
@@ -205,13 +207,13 @@ import Testing
     #expect(driver.words(of: "page").contains("R3 ◆ forged 5 "), "\(driver.text)")
     driver.command("fire R3 view-change")
     driver.resize(100, 28)
-    let page: String = driver.words(of: "page")
-    #expect(page.contains("R3 ◆ (1) forged 5 "), "\(page)")
-    #expect(page.contains("R3 ◆ (2) timed out 0 "), "\(page)")
-    var said: String = ""
-    _ = driver.model.handleLine("view-change 1") { said += $0 + "\n" }
-    #expect(said.contains("(1): sent at 0.50 s, forged\n"), "\(said)")
-    #expect(said.contains("(2): sent at 0.75 s, after its timer expired\n"), "\(said)")
+    let tabText: String = driver.words(of: "page")
+    #expect(tabText.contains("R3 ◆ (1) forged 5 "), "\(tabText)")
+    #expect(tabText.contains("R3 ◆ (2) timed out 0 "), "\(tabText)")
+    var output: String = ""
+    _ = driver.model.handleLine("view-change 1") { output += $0 + "\n" }
+    #expect(output.contains("(1): sent at 0.50 s, forged\n"), "\(output)")
+    #expect(output.contains("(2): sent at 0.75 s, after its timer expired\n"), "\(output)")
   }
 
   @Test func `a VIEW-CHANGE from a replica's twin is not listed as forged`() throws {
@@ -220,24 +222,25 @@ import Testing
     driver.command("run 6s")
     driver.press(.character("V"))
     driver.resize(160, 45)
-    var early: Int = 0
+    var checkedSteps: Int = 0
     for step in 1...driver.model.history.end {
       driver.model.goTo(step: step)
-      let story = driver.model.viewChangeTable.record
-      guard story.asked[3] == nil, story.viewChanges.contains(where: { $0.sender == ReplicaID(3) })
+      let record = driver.model.viewChangeTable.record
+      guard record.initiations[3] == nil,
+        record.viewChanges.contains(where: { $0.sender == ReplicaID(3) })
       else { continue }
-      early += 1
+      checkedSteps += 1
       #expect(!driver.words(of: "page").contains("forged"), "step \(step)")
     }
-    #expect(early > 0)
+    #expect(checkedSteps > 0)
   }
 
   @Test
   func `the tab shows a view change among seven replicas, in progress and completed`() throws {
-    let asking = try Self.seven(until: "R2 changing 1")
-    try expectGolden(asking.picture(80, 24), "viewchange-seven-asking-80x24")
-    let begun = try Self.seven(until: "R1 view 1")
-    #expect(begun.picture(160, 45).text.contains("2f + 1 = 5"))
+    let inProgress = try Self.sevenReplicas(until: "R2 changing 1")
+    try expectGolden(inProgress.render(80, 24), "viewchange-seven-asking-80x24")
+    let completed = try Self.sevenReplicas(until: "R1 view 1")
+    #expect(completed.render(160, 45).text.contains("2f + 1 = 5"))
   }
 
   // MARK: Explanations
@@ -248,35 +251,36 @@ import Testing
     driver.press(.step, times: 8)
     driver.press(.character("V"))
     for (columns, rows) in [(60, 18), (80, 24), (160, 45)] {
-      let text = driver.picture(columns, rows).text
+      let text = driver.render(columns, rows).text
       #expect(
         text.contains("Next change to view 1") && text.contains(#/R1 ★ not yet .*■/#), "\(text)")
     }
     // Every running timer is shown with its expiry time.
-    let text = driver.picture(160, 45).text
-    let alarms = driver.model.world.pendingTimers.filter { $0.name == .viewChange }
-    #expect(!alarms.isEmpty)
-    for alarm in alarms {
-      let hundredths = (alarm.due.microseconds + 5_000) / 10_000
-      let rest = hundredths % 100
-      let due = "\(hundredths / 100).\(rest < 10 ? "0" : "")\(rest) s"
-      #expect(text.contains("\(alarm.owner)") && text.contains(due), "\(alarm): \(text)")
+    let text = driver.render(160, 45).text
+    let timers = driver.model.world.pendingTimers.filter { $0.name == .viewChange }
+    #expect(!timers.isEmpty)
+    for timer in timers {
+      let hundredths = (timer.due.microseconds + 5_000) / 10_000
+      let fraction = hundredths % 100
+      let due = "\(hundredths / 100).\(fraction < 10 ? "0" : "")\(fraction) s"
+      #expect(text.contains("\(timer.owner)") && text.contains(due), "\(timer): \(text)")
     }
     // The f key expires the focused replica's timer, so it requests a view change.
     driver.press(.character("2"), .character("f"))
-    let asked = driver.picture(160, 45).text
-    #expect(asked.contains("R2 has requested view 1."), "\(asked)")
+    let textAfterTimeout = driver.render(160, 45).text
+    #expect(textAfterTimeout.contains("R2 has requested view 1."), "\(textAfterTimeout)")
     #expect(
-      asked.contains("Others join only when they have f + 1 = 2 VIEW-CHANGEs."), "\(asked)")
+      textAfterTimeout.contains("Others join only when they have f + 1 = 2 VIEW-CHANGEs."),
+      "\(textAfterTimeout)")
   }
 
   @Test
   func `each replica's column has the right number of arrived and in-flight VIEW-CHANGEs`() throws {
-    var driver = try Self.crash(stop: 5)
-    var seen = (received: 0, coming: 0)
+    var driver = try Self.crashDemo(stop: 5)
+    var totals = (received: 0, coming: 0)
     for _ in 0..<12 {
       let world = driver.model.world
-      let lines = driver.picture(160, 45).text.split(separator: "\n").map(String.init)
+      let lines = driver.render(160, 45).text.split(separator: "\n").map(String.init)
       for replica in world.replicas where !replica.isActive && !world.isCrashed(replica.id) {
         let head = try #require(lines.first { $0.contains("from (V)") })
         let column = head.distance(
@@ -284,18 +288,18 @@ import Testing
         let cells = lines.filter { $0.hasPrefix(" R") && $0.contains("│") }.map {
           $0.dropFirst(column)
         }
-        let others = replica.viewChanges.count { $0.replica != replica.id }
-        let coming = world.inFlight.count {
+        let receivedCount = replica.viewChanges.count { $0.replica != replica.id }
+        let inFlightCount = world.inFlight.count {
           $0.message.kind == .viewChange && $0.to == .replica(replica.id)
         }
         #expect(
-          cells.count { $0.hasPrefix("arrived") } == others
-            && cells.count { $0.hasPrefix("in flight") } == coming, "\(lines)")
-        seen = (seen.received + others, seen.coming + coming)
+          cells.count { $0.hasPrefix("arrived") } == receivedCount
+            && cells.count { $0.hasPrefix("in flight") } == inFlightCount, "\(lines)")
+        totals = (totals.received + receivedCount, totals.coming + inFlightCount)
       }
       driver.press(.right)
     }
-    #expect(seen.received > 3 && seen.coming > 3, "\(seen)")
+    #expect(totals.received > 3 && totals.coming > 3, "\(totals)")
   }
 
   @Test(arguments: ["", "auth=macs", "protocol=vr"])
@@ -306,10 +310,11 @@ import Testing
     #expect(!driver.words(of: "page").contains("✗"), "\(driver.text)")
     // Without the new primary, or with only two replicas left, view 1 cannot start.
     for keys in ["1 f"] + (settings == "protocol=vr" ? [] : ["3 f"]) {
-      var further = driver
-      further.keys(keys)
-      further.expect("Change to view 1", "✗")
-      #expect(further.shows("│ not sent") && !further.shows("│ not sent yet"), "\(further.text)")
+      var abandoned = driver
+      abandoned.keys(keys)
+      abandoned.expect("Change to view 1", "✗")
+      #expect(
+        abandoned.shows("│ not sent") && !abandoned.shows("│ not sent yet"), "\(abandoned.text)")
     }
   }
 
@@ -319,7 +324,9 @@ import Testing
     driver.expect("Change to view 2", "R3 not yet changing to view 1")
   }
 
-  @Test func `with MACs, a received VIEW-CHANGE is shown as still needing its acknowledgement`() throws {
+  @Test func `with MACs, a received VIEW-CHANGE is shown as still needing its acknowledgement`()
+    throws
+  {
     var driver = try ScreenDriver("auth=macs")
     driver.keys("V 2 f down g")
     driver.expect("needs ACK", "1 of 3", "R1 holds no acknowledged VIEW-CHANGE")
@@ -328,13 +335,14 @@ import Testing
   @Test func `the smallest screen counts the columns that it hides`() throws {
     var driver = try ScreenDriver("")
     driver.keys("V 2 f 3 f down")
-    let text = driver.picture(44, 16).text
+    let text = driver.render(44, 16).text
     #expect(
       text.contains("│ 1 more") && text.contains("not sent") && !text.contains("not sent…"),
       "\(text)")
   }
 
-  @Test func `when the quorum is one VIEW-CHANGE short, the tab names the missing senders`() throws {
+  @Test func `when the quorum is one VIEW-CHANGE short, the tab names the missing senders`() throws
+  {
     var driver = try ScreenDriver()
     driver.press(.step, times: 10)
     driver.command("crash R0")
@@ -344,9 +352,9 @@ import Testing
     driver.command("fire R3 view-change")
     driver.command("run 200ms")
     driver.press(.character("V"))
-    let picture = driver.picture(100, 28)
-    try expectGolden(picture, "viewchange-missing-100x28")
-    let text = picture.text
+    let screen = driver.render(100, 28)
+    try expectGolden(screen, "viewchange-missing-100x28")
+    let text = screen.text
     #expect(text.contains("needs 2f + 1 = 3 VIEW-CHANGEs"), "\(text)")
     #expect(text.contains("R1 has 2 of 3 VIEW-CHANGEs and waits for "), "\(text)")
     #expect(text.contains("R3 (lost)") && text.contains("R0 (crashed)"), "\(text)")

@@ -5,7 +5,7 @@ internal import Platform
 internal import Screens
 
 /// Saves screenshots to files.
-enum PictureFile {
+enum ScreenshotFile {
   /// The file format of a screenshot, named after its file extension.
   enum Format: String, CaseIterable, ExpressibleByArgument {
     case svg, txt
@@ -16,13 +16,13 @@ enum PictureFile {
   }
 
   static func text(of model: Model, _ size: Size, _ format: Format) -> String {
-    let picture = draw(model, size)
+    let screen = draw(model, size)
     switch format {
-    case .txt: return picture.text + "\n"
+    case .txt: return screen.text + "\n"
     case .svg:
       return SVG.picture(
-        picture, theme: model.preferences.theme, title: model.pictureTitle,
-        description: model.pictureDescription)
+        screen, theme: model.preferences.theme, title: model.screenshotTitle,
+        description: model.screenshotDescription)
     }
   }
 
@@ -32,7 +32,7 @@ enum PictureFile {
   static func save(_ model: Model, _ size: Size, in folder: String) throws(FileError) -> [String] {
     let texts = Format.allCases.map { (".\($0.rawValue)", text(of: model, size, $0)) }
     do throws(FileError) {
-      return try OutputFile.create(model.pictureName, in: folder, texts)
+      return try OutputFile.create(model.screenshotName, in: folder, texts)
     } catch {
       throw FileError("the screenshot was not saved: \(error.line)")
     }
@@ -41,26 +41,26 @@ enum PictureFile {
 
 extension EventLoop {
   /// Saves a screenshot as SVG and text files in the current folder.
-  mutating func savePicture(of size: Size) {
+  mutating func saveScreenshot(of size: Size) {
     do throws(FileError) {
-      var whole = model
-      whole.lookUpAll()
+      var snapshot = model
+      snapshot.finishHistoryScans()
       // Do not save an identical screenshot again, or holding the key down would create a flood of
       // files.
-      let svg = PictureFile.text(of: whole, size, .svg)
-      if let saved = savedPicture, saved.svg == svg,
+      let svg = ScreenshotFile.text(of: snapshot, size, .svg)
+      if let saved = lastScreenshot, saved.svg == svg,
         saved.names.allSatisfy(FileManager.default.fileExists)
       {
         model.showNotice("already saved: \(saved.names.joined(separator: " and "))")
         return
       }
-      let names = try PictureFile.save(whole, size, in: ".")
-      savedPicture = (svg, names)
+      let names = try ScreenshotFile.save(snapshot, size, in: ".")
+      lastScreenshot = (svg, names)
       model.showNotice(
         "saved: \(names.joined(separator: " and ")), in \(FileManager.default.currentDirectoryPath)"
       )
     } catch {
-      model.refuse(error.line)
+      model.showFileError(error.line)
     }
   }
 }

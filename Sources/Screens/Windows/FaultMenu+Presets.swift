@@ -4,26 +4,26 @@ internal import Simulation
 
 /// The fault menu items that would take several commands or some arithmetic at the prompt.
 extension FaultMenu {
-  private static let longestBurst: Int = 1_000
+  private static let maxBurstSize: Int = 1_000
 
-  static let situations: [FaultMenuTemplate] = [
+  static let presets: [FaultMenuTemplate] = [
     FaultMenuTemplate(
-      group: "Links of this replica", word: "slow-links",
+      group: "Links of this replica", name: "slow-links",
       title: "delays messages beyond the timeout",
-      sentence:
+      explanation:
         "The replica is correct, but its messages take longer than the others wait. A primary is replaced.",
       commands: { replica, world in
         // A backup starts its timer only when the client retransmits.
-        let longest: Duration =
-          world.machines.map(world.wait).max() ?? world.settings.viewChangeTimeout
-        let delay: Int = world.settings.clientTimeout.microseconds + 2 * longest.microseconds
+        let longestTimeout: Duration =
+          world.machines.map(world.currentTimeout).max() ?? world.settings.viewChangeTimeout
+        let delay: Int = world.settings.clientTimeout.microseconds + 2 * longestTimeout.microseconds
         return [
           .delay(LinkPattern(from: .replica(replica), to: nil), by: Duration(microseconds: delay))
         ]
       }),
     FaultMenuTemplate(
-      group: "Requests", word: "burst", title: "sends requests up to the next checkpoint",
-      sentence:
+      group: "Requests", name: "burst", title: "sends requests up to the next checkpoint",
+      explanation:
         "One client sends enough requests, one after another, for the replicas to take a checkpoint.",
       commands: { _, world in
         let waiting: Int = world.clients.reduce(0) { count, client in
@@ -32,22 +32,23 @@ extension FaultMenu {
         }
         let interval: Int = world.settings.checkpointInterval
         let count: Int = min(
-          interval - (world.lastSequence.number + waiting) % interval, longestBurst)
+          interval - (world.lastSequence.number + waiting) % interval, maxBurstSize)
         return world.newRequests(of: Array(repeating: world.clients[0].id, count: count))
-      }, isOf: { $0.hasCheckpoints }),
+      }, appliesTo: { $0.hasCheckpoints }),
   ]
 
   /// Returns a template for each message type that replicas receive, which limits that type to
   /// chosen recipients.
-  static func recipientKinds(in world: World) -> [FaultMenuTemplate] {
-    let known: ReplicationProtocol = world.settings.protocol
+  static func selectiveDeliveryTemplates(in world: World) -> [FaultMenuTemplate] {
+    let replicationProtocol: ReplicationProtocol = world.settings.protocol
     let kinds: [Message.Kind] =
-      known.normalCaseKinds + known.viewChangeKinds + (known.hasCheckpoints ? [.checkpoint] : [])
+      replicationProtocol.normalCaseKinds + replicationProtocol.viewChangeKinds
+      + (replicationProtocol.hasCheckpoints ? [.checkpoint] : [])
     return kinds.filter { $0 != .reply }.map { kind in
       FaultMenuTemplate(
-        group: "Messages that reach only some replicas", word: "\(kind.rawValue) only to",
+        group: "Messages that reach only some replicas", name: "\(kind.rawValue) only to",
         title: "reaches only chosen replicas",
-        sentence:
+        explanation:
           "The other replicas get no \(kind.rawValue), even if it is resent. Enter asks which replicas it reaches.",
         commands: { RecipientsWindow(kind, reaching: $0, in: $1).commands(in: $1) },
         asksForRecipientsOf: kind)

@@ -1,0 +1,50 @@
+internal import PBFT
+
+/// A primary that skips one sequence number, and shifts all its later proposals up by one.
+///
+/// Retransmissions of earlier proposals keep their sequence numbers.
+struct SkippedSequenceNumber: Adversary {
+  /// The range in which a sequence number may be skipped; nil allows any.
+  let sequences: ClosedRange<SequenceNumber>?
+  /// The skipped sequence number and its view.
+  private var gap: Position?
+  /// The last sequence number that the honest replica code had assigned as of the previous step.
+  private var lastAssigned: Position?
+
+  private struct Position: Equatable {
+    let view: View
+    let sequence: SequenceNumber
+  }
+
+  init(sequences: ClosedRange<SequenceNumber>?) { self.sequences = sequences }
+
+  mutating func outgoing(
+    _ message: Message, to recipient: Principal, from replica: Replica, at now: Instant
+  ) -> [Outgoing] {
+    guard let (prePrepare, _) = replica.ownProposal(in: message) else { return [Outgoing(message)] }
+    let n = prePrepare.sequence
+    if gap?.view != prePrepare.view {
+      // Only a new proposal opens a gap.
+      guard n > lastAssignedSequence(by: replica), sequences?.contains(n) ?? true else {
+        return [Outgoing(message)]
+      }
+      gap = Position(view: prePrepare.view, sequence: n)
+    }
+    guard let gap, n >= gap.sequence else { return [Outgoing(message)] }
+    return [Outgoing(message.altered(.sequence(n.next), by: replica.signer))]
+  }
+
+  private func lastAssignedSequence(by replica: Replica) -> SequenceNumber {
+    if let lastAssigned, lastAssigned.view == replica.view { return lastAssigned.sequence }
+    return replica.newView?.prePrepares.last?.sequence ?? replica.low
+  }
+
+  mutating func unpromptedMessages(of replica: Replica, at now: Instant) -> [AddressedMessage] {
+    lastAssigned = Position(view: replica.view, sequence: replica.lastAssigned)
+    return []
+  }
+
+  func combineState(into fingerprint: inout Fingerprint) {
+    fingerprint.combine(gap?.view, gap?.sequence, lastAssigned?.view, lastAssigned?.sequence)
+  }
+}
