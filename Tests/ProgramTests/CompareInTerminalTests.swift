@@ -10,7 +10,7 @@ extension RealProgram {
       columns: Int, rows: Int
     ) async throws {
       var mirror = try await MirroredTerminal.started(
-        demo: "demos/32-one-lie.pbft", columns: columns, rows: rows)
+        demo: "demos/32-byzantine-fault-compared.pbft", columns: columns, rows: rows)
       var stopsWithViolation = 0
       for stop in 1...7 {
         try mirror.press(.character(" "), "Space")

@@ -70,7 +70,7 @@ extension RealProgram {
 
     @Test func `the notes command prints presenter notes for the running lesson`() async throws {
       let tmux = try Tmux()
-      try tmux.runProgram("10-reading-o")
+      try tmux.runProgram("10-computing-set-o")
       try await tmux.shows("Press space to begin")
       for stop in 1...4 {
         try tmux.press("Space")

@@ -16,7 +16,7 @@ class FigureTest(ReaderTest):
         return Image.open(picture).convert("L")
 
     def test_every_arrow_is_dark_in_greyscale(self):
-        for demo in ("2-primary-crash", "4-equivocation", "30-alike", "36-tentative-execution"):
+        for demo in ("2-primary-crash", "4-equivocation", "30-leader-crash-compared", "36-tentative-execution"):
             with self.subTest(demo):
                 path = export(demo, f"{demo}.svg", "--branch", "main")
                 picture = self.render(path)

@@ -22,7 +22,7 @@ class CastTest(ReaderTest):
         return [row.rstrip() for row in screen.display]
 
     def test_the_last_screen_is_that_of_the_program(self):
-        for demo in ("1-normal-case", "2-primary-crash", "32-one-lie"):
+        for demo in ("1-normal-case", "2-primary-crash", "32-byzantine-fault-compared"):
             with self.subTest(demo):
                 shot = run(os.environ["PBFTSCOPE"], "shot", demo, "--size", "100x30")
                 self.assertEqual(self.play(export(demo, f"{demo}.cast")), [row.rstrip() for row in shot.splitlines()])

@@ -11,8 +11,8 @@ from PIL import Image
 
 from support import AWKWARD, PICTURES, BrowserTest, ReaderTest, export, run, sent_copies, trace
 
-DEMOS = ("2-primary-crash", "4-equivocation", "30-alike", "36-tentative-execution")
-LONG_DEMO = "29-a-hundred-between-checkpoints"
+DEMOS = ("2-primary-crash", "4-equivocation", "30-leader-crash-compared", "36-tentative-execution")
+LONG_DEMO = "29-checkpoint-interval-100"
 
 RENDER = """
   const [source, done] = arguments;

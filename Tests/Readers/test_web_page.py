@@ -2,8 +2,11 @@
 
 import os
 import re
+from pathlib import Path
 
 from selenium.webdriver import ActionChains, Keys
+from selenium.webdriver.support.expected_conditions import url_contains
+from selenium.webdriver.support.wait import WebDriverWait
 
 from support import AWKWARD, PICTURES, BrowserTest, export, run, sent_copies, trace
 
@@ -117,7 +120,7 @@ class WebPageTest(BrowserTest):
             self.assertIn(words, self.find("#lesson").text)
 
     def test_both_themes_fit_a_phone_and_a_projector(self):
-        for demo in ("2-primary-crash", "32-one-lie"):
+        for demo in ("2-primary-crash", "32-byzantine-fault-compared"):
             path = export(demo, f"{demo}.html")
             for size in ((360, 740), (1024, 768), (1920, 1080)):
                 for scheme, paper in (("light", "255, 255, 255"), ("dark", "23, 24, 27")):
@@ -149,7 +152,13 @@ class WebPageTest(BrowserTest):
         self.open(site / "index.html")
         self.save_picture("course")
         links = [link.get_dom_attribute("href") for link in self.find_all("a")]
-        self.assertCountEqual(links + ["index.html"], [path.name for path in site.iterdir()])
+        released = (Path(__file__).parents[1] / "Released/93a83adb/demos.txt").read_text().split()
+        renamed = sorted({f"{name}.html" for name in released if "/" not in name} - set(links))
+        self.assertCountEqual(links + renamed + ["index.html"], [path.name for path in site.iterdir()])
+        for name in renamed:
+            [current] = [link for link in links if link.split("-")[0] == name.split("-")[0]]
+            self.browser.get(f"{(site / name).as_uri()}#step-3")
+            WebDriverWait(self.browser, 30).until(url_contains(f"/{current}#step-3"))
         self.assertGreater(len(links), 30)
         visit = """
           const next = document.getElementById("next-stop");

@@ -3,7 +3,12 @@
 ///
 /// A lesson lists its topics in a `topic` line, from which the manual's index is generated.
 package enum CourseTopic: String, Hashable, Sendable, CaseIterable {
-  case tolerance, intersection, messages, prepares, tallies, conditions
+  case tolerance
+  case quorumIntersection = "quorum-intersection"
+  case messageCost = "message-cost"
+  case prepareQuorum = "prepare-quorum"
+  case voteCounts = "vote-counts"
+  case prePrepareChecks = "pre-prepare-checks"
   case twoPhases = "two-phases"
   case noCommit = "no-commit"
   case equivocation, signatures, replies, retransmission, checkpoints, watermarks, leader
@@ -11,12 +16,36 @@ package enum CourseTopic: String, Hashable, Sendable, CaseIterable {
   case newView = "new-view"
   case nullRequests = "null-requests"
   case highestView = "highest-view"
-  case recomputing
-  case onceOnly = "once-only"
-  case joining, asynchrony
+  case newViewChecks = "new-view-checks"
+  case exactlyOnce = "exactly-once"
+  case viewChangeTriggers = "view-change-triggers"
+  case asynchrony
   case slowPrimary = "slow-primary"
-  case dark, recovery, membership, macs
-  case nondeterminism, tentative, others
+  case excludedBackup = "excluded-backup"
+  case recovery, membership, macs, nondeterminism, tentative
+  case otherProtocols = "other-protocols"
+
+  /// The keywords of earlier releases, which scenarios and saved sessions may still contain.
+  private static let formerKeywords: [String: CourseTopic] = [
+    "intersection": .quorumIntersection,
+    "messages": .messageCost,
+    "prepares": .prepareQuorum,
+    "tallies": .voteCounts,
+    "conditions": .prePrepareChecks,
+    "recomputing": .newViewChecks,
+    "once-only": .exactlyOnce,
+    "joining": .viewChangeTriggers,
+    "dark": .excludedBackup,
+    "others": .otherProtocols,
+  ]
+
+  /// Looks up a topic by its current or former keyword.
+  init?(keyword: String) {
+    guard let topic = CourseTopic(rawValue: keyword) ?? Self.formerKeywords[keyword] else {
+      return nil
+    }
+    self = topic
+  }
 
   /// The topic's keyword in a `topic` line.
   package var word: String { rawValue }
@@ -24,11 +53,11 @@ package enum CourseTopic: String, Hashable, Sendable, CaseIterable {
   package var question: String {
     switch self {
     case .tolerance: "How many faults can a cluster tolerate? Can 5 replicas tolerate 2?"
-    case .intersection: "Why do any two quorums share a correct replica?"
-    case .messages: "How many messages does one request cost with 7 replicas?"
-    case .prepares: "Why 2f PREPAREs and not 2f + 1? May the primary send one?"
-    case .tallies: "When is a request prepared, committed and executed?"
-    case .conditions: "Which conditions must a PRE-PREPARE meet?"
+    case .quorumIntersection: "Why do any two quorums share a correct replica?"
+    case .messageCost: "How many messages does one request cost with 7 replicas?"
+    case .prepareQuorum: "Why 2f PREPAREs and not 2f + 1? May the primary send one?"
+    case .voteCounts: "When is a request prepared, committed and executed?"
+    case .prePrepareChecks: "Which conditions must a PRE-PREPARE meet?"
     case .twoPhases: "What breaks without the PRE-PREPARE and PREPARE phases?"
     case .noCommit: "What breaks without the COMMIT phase?"
     case .equivocation: "What happens when the primary equivocates?"
@@ -43,18 +72,18 @@ package enum CourseTopic: String, Hashable, Sendable, CaseIterable {
     case .newView: "How does the new primary compute min-s, max-s and the set O?"
     case .nullRequests: "Why are there null requests?"
     case .highestView: "Which of two prepared certificates for one sequence number wins?"
-    case .recomputing: "Why do backups verify the NEW-VIEW? What could a faulty primary do?"
-    case .onceOnly: "Is a request executed twice if a new view re-proposes it?"
-    case .joining: "When does a backup start a view change, and when does it join one?"
+    case .newViewChecks: "Why do backups verify the NEW-VIEW? What could a faulty primary do?"
+    case .exactlyOnce: "Is a request executed twice if a new view re-proposes it?"
+    case .viewChangeTriggers: "When does a backup start a view change, and when does it join one?"
     case .asynchrony: "What does asynchrony break? Why does the timeout double?"
     case .slowPrimary: "What harm can a faulty primary do without being replaced?"
-    case .dark: "How does a backup catch up if the primary leaves it out?"
+    case .excludedBackup: "How does a backup catch up if the primary leaves it out?"
     case .recovery: "What must a replica store on disk to restart safely?"
     case .membership: "How is a replica replaced while the cluster keeps running?"
     case .macs: "Why use MACs instead of signatures? What can they not prove?"
     case .nondeterminism: "How do replicas agree on non-deterministic values?"
     case .tentative: "What do read-only requests and tentative execution save?"
-    case .others: "How do Viewstamped Replication and Multi-Paxos compare with PBFT?"
+    case .otherProtocols: "How do Viewstamped Replication and Multi-Paxos compare with PBFT?"
     }
   }
 
@@ -63,19 +92,22 @@ package enum CourseTopic: String, Hashable, Sendable, CaseIterable {
     switch self {
     case .tolerance, .asynchrony: "3"
     case .leader: "4"
-    case .intersection: "4.5.1"
-    case .messages, .prepares, .tallies, .conditions, .twoPhases, .noCommit, .equivocation: "4.2"
+    case .quorumIntersection: "4.5.1"
+    case .messageCost, .prepareQuorum, .voteCounts, .prePrepareChecks, .twoPhases, .noCommit,
+      .equivocation:
+      "4.2"
     case .signatures: "2"
     case .replies, .retransmission: "4.1"
     case .checkpoints, .watermarks: "4.3"
-    case .onceOnly, .viewChange, .newView, .nullRequests, .highestView, .recomputing, .slowPrimary,
-      .dark:
+    case .exactlyOnce, .viewChange, .newView, .nullRequests, .highestView, .newViewChecks,
+      .slowPrimary,
+      .excludedBackup:
       "4.4"
-    case .joining: "4.5.2"
+    case .viewChangeTriggers: "4.5.2"
     case .nondeterminism: "4.6"
     case .tentative: "5.1"
     case .macs: "5.2"
-    case .recovery, .membership, .others: ""
+    case .recovery, .membership, .otherProtocols: ""
     }
   }
 

@@ -9,7 +9,7 @@ extension Scenario {
     /// The sections of the PBFT paper that the lesson covers, from a line such as `section 4.2
     /// 4.4`.
     package var sections: [String] = []
-    /// The course topics that the lesson covers, from a line such as `topic tallies`.
+    /// The course topics that the lesson covers, from a line such as `topic vote-counts`.
     package var topics: [CourseTopic] = []
     /// The lesson's length in class, from a line such as `minutes 10`.
     package var minutes: Int?
@@ -85,9 +85,9 @@ extension Parser {
 
   private mutating func topic() throws(LanguageError) -> CourseTopic {
     let words = CourseTopic.allCases.map(\.word)
-    let expected = "a course topic, such as tallies or new-view"
+    let expected = "a course topic, such as vote-counts or new-view"
     return try word(as: "a topic", expected, among: words) {
-      CourseTopic(rawValue: $0.lowercased())
+      CourseTopic(keyword: $0.lowercased())
     }
   }
 

@@ -42,6 +42,17 @@ package struct CourseSite {
     ).text
   }
 
+  /// The pages that forward links from the former names of lessons to the current ones.
+  package var redirects: [(file: String, text: String)] {
+    entries.compactMap { entry in
+      guard let file = RenamedDemos.formerName(for: entry.file) else { return nil }
+      let values: [String: String] = [
+        "signature": exportSignature, "file": entry.file, "title": entry.title,
+      ]
+      return (file, Template("redirect.html").filled(with: values))
+    }
+  }
+
   package var index: String {
     let sections: [String] = DemoGroup.allCases.compactMap { group in
       let items: [String] = entries.filter { $0.group == group }.map(item)

@@ -3,16 +3,24 @@ internal import Scenarios
 
 /// The exercises that the user has solved, each with the fewest commands used.
 package struct SolvedExercises: Hashable, Sendable {
-  /// The fewest commands used to solve each exercise, keyed by exercise name.
+  /// The fewest commands used to solve each exercise, keyed by its current name.
   package private(set) var fewestCommands: [String: Int] = [:]
 
-  package init(_ fewestCommands: [String: Int] = [:]) { self.fewestCommands = fewestCommands }
+  package init() {}
 
-  package mutating func recordSolution(_ name: String, commands count: Int) {
-    fewestCommands[name] = min(count, fewestCommands[name] ?? .max)
+  /// Returns the fewest commands used to solve the exercise, or nil if it is unsolved.
+  func fewestCommands(for exercise: DemoFile) -> Int? {
+    fewestCommands[RenamedDemos.currentName(for: exercise.name)]
   }
 
-  package mutating func markUnsolved(_ name: String) { fewestCommands[name] = nil }
+  package mutating func recordSolution(_ name: String, commands count: Int) {
+    let currentName: String = RenamedDemos.currentName(for: name)
+    fewestCommands[currentName] = min(count, fewestCommands[currentName] ?? .max)
+  }
+
+  package mutating func markUnsolved(_ name: String) {
+    fewestCommands[RenamedDemos.currentName(for: name)] = nil
+  }
 }
 
 extension Model {
@@ -24,7 +32,7 @@ extension Model {
   /// Whether an exercise is open that the user has never solved, regardless of the current step.
   var isExerciseUnsolved: Bool {
     lesson?.scenario.exercise != nil && !hasSolvedTask
-      && openExercise.flatMap { library.solved.fewestCommands[$0.name] } == nil
+      && openExercise.flatMap { library.solved.fewestCommands(for: $0) } == nil
   }
 
   private var exercises: [DemoFile] { library.demos.filter { $0.kind == .exercise } }
@@ -46,7 +54,7 @@ extension Model {
 
   /// The first unsolved exercise after the open one, wrapping around to the start of the list.
   var nextExercise: DemoFile? {
-    let unsolved = exercises.filter { library.solved.fewestCommands[$0.name] == nil }
+    let unsolved = exercises.filter { library.solved.fewestCommands(for: $0) == nil }
     let currentIndex = openExercise.flatMap { library.demos.firstIndex(of: $0) } ?? -1
     return unsolved.first { (library.demos.firstIndex(of: $0) ?? 0) > currentIndex }
       ?? unsolved.first
@@ -68,7 +76,7 @@ extension Model {
   private var overallProgress: String {
     if exercises.isEmpty { return "" }
     if nextExercise == nil { return "; you have solved every exercise" }
-    let count: Int = exercises.count { library.solved.fewestCommands[$0.name] != nil }
+    let count: Int = exercises.count { library.solved.fewestCommands(for: $0) != nil }
     return "; \(count) of \(exercises.count) exercises solved; \(hint(.nextExercise))"
   }
 

@@ -68,7 +68,10 @@ extension Model {
     case .world(let configuration): return .startCluster(configuration)
     case .openAgain: return openFile.map { .open($0) } ?? .startCluster(world.configuration)
     case .open(let name):
-      let demo = library.demos.first { $0.name.lowercased() == name.lowercased() }
+      let typedName: String = name.lowercased()
+      let demo: DemoFile? =
+        library.demos.first { $0.name.lowercased() == typedName }
+        ?? library.demos.first { $0.name == RenamedDemos.currentName(for: typedName) }
       return .open(demo?.path ?? name)
     }
   }

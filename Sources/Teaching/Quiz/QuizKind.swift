@@ -49,20 +49,20 @@ package enum QuizKind: String, Hashable, Sendable, CaseIterable {
   package var topic: CourseTopic {
     switch self {
     case .tolerance: .tolerance
-    case .overlap: .intersection
-    case .messages: .messages
+    case .overlap: .quorumIntersection
+    case .messages: .messageCost
     case .leader: .leader
-    case .phase, .missingCommits, .executes: .tallies
-    case .missingPrepares: .prepares
-    case .refusal: .conditions
+    case .phase, .missingCommits, .executes: .voteCounts
+    case .missingPrepares: .prepareQuorum
+    case .refusal: .prePrepareChecks
     case .window: .watermarks
     case .replies: .replies
     case .retry: .retransmission
     case .checkpoint: .checkpoints
     case .prepared: .viewChange
     case .proposals: .newView
-    case .newView: .recomputing
-    case .joins: .joining
+    case .newView: .newViewChecks
+    case .joins: .viewChangeTriggers
     case .losing: .tolerance
     }
   }

@@ -276,7 +276,7 @@ struct EventLoop {
   private mutating func replaceSession(
     _ path: String, toLine line: Int?, by read: SessionReadDriver
   ) -> (autosaveNote: String, report: ReplayReport)? {
-    let resolvedPath = SessionFile.absolutePath(of: path)
+    let resolvedPath = followingDemoRename(SessionFile.absolutePath(of: path))
     let source = access(resolvedPath, F_OK) == 0 ? resolvedPath : path
     do throws(FileError) {
       try SessionFile.rejectSpecialFile(resolvedPath)

@@ -1,3 +1,4 @@
+internal import Language
 internal import Platform
 internal import Screens
 
@@ -35,7 +36,7 @@ struct BuiltInScenario {
   /// Looks up a built-in scenario by a name such as `committed`, `rules/committed` or
   /// `demos/rules/committed.pbft`.
   init?(named name: String) {
-    let trimmedName = name.trimming("demos/", scenarioExtension)
+    let trimmedName = RenamedDemos.currentName(for: name).trimming("demos/", scenarioExtension)
     guard
       let scenario = Self.all.first(where: {
         $0.qualifiedName == trimmedName || $0.name == trimmedName
@@ -82,12 +83,19 @@ extension String {
   }
 }
 
+/// Returns `path`, or the path of the renamed demo if only that file exists.
+func followingDemoRename(_ path: String) -> String {
+  [path, RenamedDemos.currentName(for: path)].first { access($0, F_OK) == 0 } ?? path
+}
+
 /// The path of a scenario that the user names: a file by its path, or a demo by its name or number.
 ///
 /// A file takes precedence over a built-in scenario, and a file in the current folder or in `demos`
-/// can be abbreviated in the same way.
+/// can be abbreviated in the same way. A former demo name also finds a file with the current name.
 func resolveScenarioPath(_ name: String) -> String {
-  let files = [name, name + scenarioExtension, "demos/\(name)\(scenarioExtension)"]
+  let files: [String] = [name, RenamedDemos.currentName(for: name)].flatMap {
+    [$0, $0 + scenarioExtension, "demos/\($0)\(scenarioExtension)"]
+  }
   if let file = files.first(where: { access($0, F_OK) == 0 }) { return file }
   return (BuiltInScenario(named: name) ?? BuiltInScenario(numbered: name))?.path ?? name
 }

@@ -6,7 +6,7 @@ internal import Screens
 struct CourseFolder {
   let path: String
 
-  /// Writes a page for each lesson, and the index; returns the number of lessons.
+  /// Writes a page for each lesson, the index and the redirects; returns the number of lessons.
   ///
   /// Nothing is written until every page is ready and every name is known to be free to use.
   func write(_ options: ExportOptions) throws -> Int {
@@ -15,14 +15,15 @@ struct CourseFolder {
         CourseSite.Entry(
           name: $0.name, scenario: try Scenario(parsing: $0.text), group: DemoFile($0).group)
       })
-    let names: [String] = site.entries.map(\.file) + [CourseSite.indexFile]
+    let names: [String] =
+      site.entries.map(\.file) + [CourseSite.indexFile] + site.redirects.map(\.file)
     for name in names { try OutputFile.requireFreeOrExported(joinPath(path, name)) }
     let pages: [String] = try site.entries.enumerated().map { index, entry in
       try site.page(
         at: index, RunExporter(playing: entry.scenario, name: entry.name, options: options))
     }
     try makeFolder(path)
-    for (name, text) in zip(names, pages + [site.index]) {
+    for (name, text) in zip(names, pages + [site.index] + site.redirects.map(\.text)) {
       let file: OutputFile = try OutputFile(joinPath(path, name))
       file.write(text)
       try file.finish()

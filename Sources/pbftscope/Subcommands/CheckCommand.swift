@@ -73,7 +73,9 @@ struct CheckCommand: ParsableCommand {
     }
     let lessonNames = Set(BuiltInScenario.lessons.map(\.name))
     for name in scenario.metadata.prerequisites
-    where !lessonNames.contains(name) && access("\(name).pbft", F_OK) != 0 {
+    where !lessonNames.contains(RenamedDemos.currentName(for: name))
+      && access("\(name).pbft", F_OK) != 0
+    {
       problems.append(
         Problem(line: 1, message: "`needs` names the lesson \(name), which does not exist"))
     }

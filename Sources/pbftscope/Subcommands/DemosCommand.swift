@@ -24,7 +24,12 @@ struct DemosCommand: ParsableCommand {
   func run() throws {
     guard let copy else { return try list() }
     guard !copy.isEmpty else { throw fail("--copy \"\": expected the name of a folder") }
-    let missing = BuiltInScenario.all.filter { access(joinPath(copy, $0.file), F_OK) != 0 }
+    // A copy under a demo's former name counts as existing, so that no demo is listed twice.
+    let missing: [BuiltInScenario] = BuiltInScenario.all.filter { scenario in
+      [scenario.file, RenamedDemos.formerName(for: scenario.file)].compactMap(\.self).allSatisfy {
+        access(joinPath(copy, $0), F_OK) != 0
+      }
+    }
     for scenario in missing {
       let path = joinPath(copy, scenario.file)
       try makeFolder(folder(of: path))

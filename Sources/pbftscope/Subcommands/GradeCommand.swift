@@ -21,7 +21,7 @@ struct GradeCommand: ParsableCommand {
       an error in the exercise or the arguments.
 
       EXAMPLE:
-        pbftscope grade exercises/02-two-and-two submissions/
+        pbftscope grade exercises/02-two-two-partition submissions/
       """)
 
   @Argument(

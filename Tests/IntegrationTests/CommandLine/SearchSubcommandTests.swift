@@ -38,7 +38,8 @@ import Testing
   }
 
   @Test(arguments: [
-    "1-normal-case --without committed", "5-what-if --without committed", "30-alike --byzantine 2",
+    "1-normal-case --without committed", "5-what-if --without committed",
+    "30-leader-crash-compared --byzantine 2",
     "demos/pictures/tutorial.session --goal 'view 2'", "--world protocol=paxos --byzantine 1",
   ])
   func `search can start from the end of a lesson, a session or a new cluster`(arguments: String)

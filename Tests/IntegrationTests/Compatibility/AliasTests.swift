@@ -8,9 +8,11 @@ import Testing
   func `the Compare tab is selected by its old name, its new name and their prefixes`(name: String)
     throws
   {
-    let shot = try Program.run("shot 30-alike --stop 1 --tab \(name)")
+    let shot = try Program.run("shot 30-leader-crash-compared --stop 1 --tab \(name)")
     #expect(shot.status == 0 && shot.output.contains("Multi-Paxos,"), "\(shot.output)")
-    #expect(try Program.run("shot 30-alike --stop 1 --page \(name)").output == shot.output)
+    #expect(
+      try Program.run("shot 30-leader-crash-compared --stop 1 --page \(name)").output == shot.output
+    )
     #expect(Tab(word: name) == .compare)
   }
 

@@ -27,7 +27,7 @@ import Testing
   }
 
   @Test func `a demo can be opened by its number, unless a file has that name`() throws {
-    for (number, name) in [("6", "6-why-3f-1"), ("exercises/2", "exercises/02-two-and-two")] {
+    for (number, name) in [("6", "6-why-3f-1"), ("exercises/2", "exercises/02-two-two-partition")] {
       let result = try runInEmptyFolder("outline \(number)")
       #expect(try result.status == 0 && result.output == runInEmptyFolder("outline \(name)").output)
     }

@@ -19,7 +19,7 @@ import Testing
     // Each topic is one unbroken run of lines.
     #expect(zip(topics, topics.dropFirst()).count { $0 != $1 } == Set(topics).count - 1)
     let topic = Dictionary(uniqueKeysWithValues: zip(names, topics))
-    for name in ["10-reading-o", "exercises/24-an-old-proof", "rules/highest-view"] {
+    for name in ["10-computing-set-o", "exercises/24-old-certificate", "rules/highest-view"] {
       #expect(topic[name] == "View changes")
     }
     #expect(topic["rules/majority"] == "Viewstamped Replication and Multi-Paxos")

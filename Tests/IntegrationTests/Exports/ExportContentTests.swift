@@ -44,7 +44,7 @@ import Testing
     }
   }
 
-  @Test(arguments: ["2-primary-crash", "13-falling-behind", "26-four-become-five", "35-why-macs"])
+  @Test(arguments: ["2-primary-crash", "13-falling-behind", "26-adding-a-replica", "35-why-macs"])
   func `every format shows the same messages`(demo: String) throws {
     let run = try ExportedRun(demo: demo)
     for options in ["--to 150", "--to 150 --housekeeping", "--seq 2", "--view 0 --from 20 --to 90"]
@@ -82,7 +82,7 @@ import Testing
         && run.text(.mermaid, "--housekeeping").contains("STATUS"))
     #expect(
       try Set(
-        ExportedRun(demo: "26-four-become-five").titles("--view 1.0").compactMap {
+        ExportedRun(demo: "26-adding-a-replica").titles("--view 1.0").compactMap {
           $0.firstMatch(of: #/view (\S+)/#)?.1
         }) == ["1.0"])
   }
@@ -114,7 +114,8 @@ import Testing
   }
 
   @Test(arguments: [
-    "5-what-if", "15-back-off", "27-the-primary-leaves", "33-no-lie-at-all", "37-a-stale-read",
+    "5-what-if", "15-back-off", "27-removing-the-primary", "33-vr-and-paxos-diverge",
+    "37-a-stale-read",
   ])
   func `the export of a lesson that switches branches shows each stop at the right step`(
     demo: String
@@ -163,7 +164,7 @@ import Testing
   }
 
   @Test func `compared protocols are all exported`() throws {
-    let run = try ExportedRun(demo: "32-one-lie")
+    let run = try ExportedRun(demo: "32-byzantine-fault-compared")
     for format in [ExportFormat.svg, .mermaid, .plantuml] {
       let text = try run.fittingText(format, "--branch main --to 31")
       #expect(
@@ -295,7 +296,8 @@ import Testing
     let dashed = try forged.text(.mermaid).split(separator: "\n").filter { $0.contains("-->>") }
     #expect(dashed.count == 1 && dashed[0].hasSuffix("(rejected)"))
     #expect(
-      try ExportedRun(demo: "exercises/03-who-is-first").text(.html).contains(#""solution":[]"#))
+      try ExportedRun(demo: "exercises/03-reorder-requests").text(.html).contains(#""solution":[]"#)
+    )
   }
 
   @Test(arguments: ["n=4", "n=7", "protocol=vr", "protocol=paxos"])

@@ -75,7 +75,7 @@ import Testing
   }
 
   @Test func `a session mangled by a word processor can still be graded`() throws {
-    let exercise = "exercises/02-two-and-two"
+    let exercise = "exercises/02-two-two-partition"
     let saved = "\(scratch.path)/saved.pbft"
     _ = try Program.shell(
       "printf '\\nheal\\nrun 5s\\nsave \"\(saved)\"\\n' | '\(Program.path)' --plain \(exercise)")

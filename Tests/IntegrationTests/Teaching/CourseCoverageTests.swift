@@ -96,8 +96,8 @@ import TmuxSupport
   }
 
   @Test(arguments: [
-    ("05-nobody-complains", "fire R1 idle"), ("12-patient-backups", "fire R1 idle"),
-    ("16-held-messages", "release COMMIT R0>R1"), ("22-each-in-its-own-view", "fire R1 idle"),
+    ("05-silent-primary", "fire R1 idle"), ("12-early-view-change", "fire R1 idle"),
+    ("16-held-messages", "release COMMIT R0>R1"), ("22-different-views", "fire R1 idle"),
   ])
   func `a useless command earns no points after timeouts have solved an exercise`(
     name: String, command: String
@@ -147,7 +147,7 @@ import TmuxSupport
       ln -s anna.txt bob.txt && printf 'heal\\n' > "$(printf 'x\\nok 9')" && mkdir carol && echo heal > carol/answer.txt
       """)
     #expect(setUp.status == 0, "\(setUp.output)")
-    let grade = "grade exercises/02-two-and-two \(folder)"
+    let grade = "grade exercises/02-two-two-partition \(folder)"
     let report = try Program.run(grade).output
     #expect(report.contains("4 of 4 submissions reached every goal") && !report.contains("\nok 9"))
     let written = try Program.run("\(grade) --format gradescope -o '\(scratch.path)/out'")
@@ -166,7 +166,7 @@ import TmuxSupport
     ] {
       try text.write(toFile: "\(scratch.path)/\(name).txt", atomically: true, encoding: .utf8)
     }
-    let grade = "grade demos/exercises/02-two-and-two.pbft \(scratch.path)"
+    let grade = "grade demos/exercises/02-two-two-partition.pbft \(scratch.path)"
     #expect(try Program.run(grade).status == 1)
     #expect(try Program.run("\(grade)/right.txt").status == 0)
     #expect(try Program.run("\(grade)/wrong.txt --format exercism").status == 0)

@@ -3,7 +3,7 @@ import Testing
 
 @Suite struct `Grading a class` {
   private let scratch: ScratchDirectory
-  private static let exercise = "exercises/02-two-and-two"
+  private static let exercise = "exercises/02-two-two-partition"
 
   init() throws { scratch = try ScratchDirectory() }
 
@@ -133,7 +133,7 @@ import Testing
 
   @Test func `an "in pbft" prefix does not let a submission change an exercise's rules`() throws {
     try createFiles(["rule-by-in.txt": "in pbft rule quorum off\n"])
-    let output = try run("grade exercises/19-no-number-left rule-by-in.txt").output
+    let output = try run("grade exercises/19-stuck-at-high-watermark rule-by-in.txt").output
     #expect(output.contains("0 of 4") && output.contains("rules cannot be changed here"))
   }
 

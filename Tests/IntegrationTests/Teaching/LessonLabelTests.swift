@@ -3,10 +3,10 @@ import Testing
 /// Checks screen labels that appear next to a lesson's text and must agree with it.
 @Suite struct `Labels in lessons` {
   @Test(arguments: [
-    ("19-amnesia --stop 8", "former primary R0"),
-    ("19-amnesia --stop 8 --size 140x30", "counts as faulty"),
+    ("19-lost-disk --stop 8", "former primary R0"),
+    ("19-lost-disk --stop 8 --size 140x30", "counts as faulty"),
     ("20-batches --stop 6", "4 requests shared 24 messages"),
-    ("24-can-five-stand-two --stop 9", "needs 4 of 5 VIEW-CHANGEs"),
+    ("24-five-replicas-two-faults --stop 9", "needs 4 of 5 VIEW-CHANGEs"),
   ])
   func `the labels at a lesson's stop describe the cluster's state correctly`(
     arguments: String, label: String

@@ -12,7 +12,7 @@ import Testing
 
   private func report(
     _ format: String, of submission: String, named name: String = "answer.txt",
-    exercise: String = "exercises/02-two-and-two"
+    exercise: String = "exercises/02-two-two-partition"
   ) throws -> String {
     let path = try scratch.file(submission, name)
     return try Program.run("grade \(exercise) '\(path)' --format \(format)").output

@@ -33,7 +33,8 @@ import Testing
   }
 
   @Test(arguments: [
-    ("minutes 0", "1 to 600"), ("section 7", "a section of the paper"), ("topic taly", "tallies"),
+    ("minutes 0", "1 to 600"), ("section 7", "a section of the paper"),
+    ("topic watermaks", "watermarks"),
     ("show quorms", "quorums"), ("answer sideways", "is not a query or an answer"),
     ("choice right", "expected text in quotation marks"), ("goal 0 idle", "1 to"),
     ("allow fly", "unknown command"), ("limit 3", "commands or faults"),

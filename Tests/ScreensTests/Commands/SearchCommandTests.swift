@@ -184,7 +184,7 @@ import Testing
 
   @Test func `the attack search is unavailable during an unsolved exercise`() throws {
     let scenario = try Scenario(
-      parsing: Checkout.text(of: "demos/exercises/15-prepared-is-enough.pbft"))
+      parsing: Checkout.text(of: "demos/exercises/15-no-commit-phase.pbft"))
     var driver = try ScreenDriver(lesson: Lesson(scenario))
     for line in ["pause", "continue", "goto 0"] {
       driver.command(line)

@@ -54,20 +54,21 @@ package enum DemoGroup: Hashable, Sendable, CaseIterable {
 
   private init(_ topic: CourseTopic) {
     switch topic {
-    case .messages, .prepares, .tallies, .conditions, .twoPhases, .noCommit, .replies,
+    case .messageCost, .prepareQuorum, .voteCounts, .prePrepareChecks, .twoPhases, .noCommit,
+      .replies,
       .retransmission, .nondeterminism:
       self = .topic(.normalCase)
     case .tentative: self = .topic(.optimisations)
-    case .tolerance, .intersection: self = .topic(.quorums)
-    case .leader, .viewChange, .newView, .nullRequests, .highestView, .onceOnly:
+    case .tolerance, .quorumIntersection: self = .topic(.quorums)
+    case .leader, .viewChange, .newView, .nullRequests, .highestView, .exactlyOnce:
       self = .topic(.viewChanges)
-    case .joining, .asynchrony: self = .topic(.timeouts)
-    case .equivocation, .signatures, .recomputing, .slowPrimary: self = .topic(.byzantine)
-    case .checkpoints, .watermarks, .dark: self = .topic(.checkpoints)
+    case .viewChangeTriggers, .asynchrony: self = .topic(.timeouts)
+    case .equivocation, .signatures, .newViewChecks, .slowPrimary: self = .topic(.byzantine)
+    case .checkpoints, .watermarks, .excludedBackup: self = .topic(.checkpoints)
     case .recovery: self = .topic(.recovery)
     case .macs: self = .topic(.macs)
     case .membership: self = .topic(.reconfiguration)
-    case .others: self = .topic(.otherProtocols)
+    case .otherProtocols: self = .topic(.otherProtocols)
     }
   }
 }

@@ -142,7 +142,7 @@ extension StartDrawing {
     let name = Span(label(demo).leftAligned(12) + " ", Style(.key))
     let isOpen = demo.path == scene.library.openFile
     let statusLabel =
-      demo.kind == .exercise && (!isOpen || scene.library.solved.fewestCommands[demo.name] != nil)
+      demo.kind == .exercise && (!isOpen || scene.library.solved.fewestCommands(for: demo) != nil)
       ? [exerciseStatus(demo)]
       : isOpen
         ? [openNowLabel]
@@ -155,7 +155,7 @@ extension StartDrawing {
 
   /// Returns an exercise's status: "to do", or the fewest commands with which it was solved.
   private func exerciseStatus(_ demo: DemoFile) -> Span {
-    guard let count = scene.library.solved.fewestCommands[demo.name] else {
+    guard let count = scene.library.solved.fewestCommands(for: demo) else {
       return Span("to do", .quiet)
     }
     return Span("\(text(glyphs.done)) \(pluralised(count, "command"))", .done)

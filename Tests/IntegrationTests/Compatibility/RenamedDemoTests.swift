@@ -1,0 +1,94 @@
+import Foundation
+import Language
+import Testing
+
+@Suite struct `Demo and topic names from earlier releases` {
+  let scratch: ScratchDirectory
+
+  init() throws { scratch = try ScratchDirectory() }
+
+  /// Runs the program outside the checkout, where only the built-in demos are available.
+  private func run(_ arguments: String, input: String = "") throws -> String {
+    let result = try Program.shell(
+      "cd '\(scratch.path)' && printf '\(input)' | XDG_STATE_HOME=$PWD '\(Program.path)' \(arguments)"
+    )
+    #expect(result.status == 0, "\(arguments): \(result.output)")
+    return result.output
+  }
+
+  private func releasedLines(of file: String) throws -> [String] {
+    try RepositoryFiles.text(of: "Tests/Released/93a83adb/\(file)").split(separator: "\n").map(
+      String.init)
+  }
+
+  @Test func `every released demo name leads to a demo with the same number`() throws {
+    let names = try releasedLines(of: "demos.txt")
+    #expect(names.count > 150)
+    for name in names {
+      let current = RenamedDemos.currentName(for: name)
+      #expect(FileManager.default.fileExists(atPath: RepositoryFiles.path("demos/\(current).pbft")))
+      #expect(current.prefix { $0 != "-" } == name.prefix { $0 != "-" })
+    }
+  }
+
+  @Test func `every released topic keyword selects the same question`() throws {
+    let lines = try releasedLines(of: "topics.txt")
+    #expect(lines.count == 31)
+    for line in lines {
+      let keyword = line.prefix { $0 != " " }
+      let topics = try Scenario(parsing: "topic \(keyword)\nstep\n").metadata.topics
+      #expect(topics.map { "\(keyword) \($0.question)" } == [line])
+    }
+  }
+
+  @Test(arguments: [
+    "19-amnesia", "demos/19-amnesia.pbft", RepositoryFiles.path("demos/19-amnesia.pbft"),
+  ])
+  func `a former name or path works as an argument and at the prompt`(name: String) throws {
+    #expect(try run("run '\(name)'") == run("run 19-lost-disk"))
+    let output = try run("--plain --no-journal", input: "open \"\(name)\"\\nload \"\(name)\"\\n")
+    #expect(output.contains("opened: ") && output.contains("loaded: "), "\(output)")
+  }
+
+  @Test func `a user's file with a former demo name is preferred and is not duplicated`() throws {
+    _ = try scratch.file("title \"My edit\"\nrequest alice get x\n", "19-amnesia.pbft")
+    #expect(try run("demos --copy .").contains(", 1 already existed"))
+    #expect(!FileManager.default.fileExists(atPath: scratch.path + "/19-lost-disk.pbft"))
+    #expect(try run("run 19-amnesia").contains("My edit"))
+  }
+
+  @Test func `a lesson may name a prerequisite by its former name`() throws {
+    let lesson = try RepositoryFiles.text(of: "demos/31-leader-change-compared.pbft")
+      .replacing("30-leader-crash-compared", with: "30-alike")
+    #expect(lesson.contains("needs 30-alike"))
+    _ = try run("check \(scratch.file(lesson))")
+  }
+
+  @Test(arguments: ["17-a-number-for-nobody", "17-force-a-null-request"])
+  func `a student's seed gives the same run under both names of an exercise`(name: String) throws {
+    _ = try scratch.file("lose PREPARE *>* v0 n1\n", "anna.txt")
+    let report = try run("grade exercises/\(name) anna.txt --seed-from file --format json")
+    #expect(report.matches(of: #/"step":(\d+)/#).map(\.output.1) == ["133", "241"])
+  }
+
+  @Test(arguments: [false, true])
+  func `a solved list with former names keeps its entries and best results`(hasOldCopy: Bool) throws
+  {
+    if hasOldCopy {
+      _ = try run("demos --copy demos")
+      let folder = scratch.path + "/demos/exercises/"
+      try FileManager.default.moveItem(
+        atPath: folder + "02-two-two-partition.pbft", toPath: folder + "02-two-and-two.pbft")
+    }
+    try FileManager.default.createDirectory(
+      atPath: scratch.path + "/pbftscope", withIntermediateDirectories: true)
+    _ = try scratch.file(
+      "solved 1\n02-two-and-two 1\n17-a-number-for-nobody 3\nmine 2\n", "pbftscope/solved")
+    let output = try run(
+      "17-a-number-for-nobody --plain", input: "\\nlose PREPARE *>* v0 n1\\nrun 20s\\n")
+    #expect(output.replacing("\n", with: " ").contains("; 2 of "), "\(output)")
+    #expect(
+      try scratch.text(of: "pbftscope/solved")
+        == "solved 1\n02-two-two-partition 1\n17-force-a-null-request 1\nmine 2\n")
+  }
+}
