@@ -37,10 +37,13 @@ import Testing
     #expect(try scratch.text(of: "manual/Tutorial.md").contains("](../pictures/tutorial-step.svg)"))
   }
 
-  @Test func `every manual page is linked, and the README has the same table of contents`() throws {
+  @Test func `every page is linked, and the README links to and agrees with the contents`() throws {
     let index = try ManualPage("Manual")
     let table = index.text.drop { $0 != "|" }.replacing("](", with: "](\(ManualPage.folder)/")
-    #expect(try ManualPage(path: "README.md").text.hasSuffix(table))
+    let readme = try ManualPage(path: "README.md")
+    let rows = readme.text.split(separator: "\n").filter { $0.hasPrefix("| [") }
+    #expect(!rows.isEmpty && rows.allSatisfy { table.contains($0) })
+    #expect(readme.links.contains("\(ManualPage.folder)/Manual.md"))
     let linked = try Set(ManualPage.all().flatMap(\.links).map { String($0.prefix { $0 != "#" }) })
     for name in try RepositoryFiles.entryNames(in: ManualPage.folder) where name != "Manual.md" {
       #expect(linked.contains(name), "\(name)")
