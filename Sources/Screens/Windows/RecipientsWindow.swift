@@ -34,8 +34,6 @@ struct RecipientsWindow: ListWindow {
     if line < candidates.count {
       return selectedRecipients.formSymmetricDifference([candidates[line]])
     }
-    // A click on the Apply line acts like pressing Enter on the currently selected line.
-    guard line == choice else { return click(line: choice, &context) }
     let commands: [Command] = commands(in: context.world)
     guard !commands.isEmpty else {
       return context.refuse("every replica is chosen, so nothing would change")

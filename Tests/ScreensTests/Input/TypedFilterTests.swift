@@ -106,6 +106,8 @@ import Testing
     driver.keys("1 b c o m m enter 3")
     driver.expect(
       "Which replicas get COMMITs?", "R0 ⊘ gets none", "R1 ✓ gets them", "R3 ✓ gets them")
+    // A click on Apply must work while another line is selected.
+    driver.keys("up")
     try driver.click(on: "Apply")
     driver.command("run 1500ms")
     let reached = driver.traceEvents.compactMap { event -> Principal? in

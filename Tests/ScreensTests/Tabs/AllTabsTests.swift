@@ -34,6 +34,8 @@ import Testing
   @Test(arguments: Tab.allCases)
   func `switching the theme changes no cell's character or style role`(_ tab: Tab) throws {
     var driver = try GoldenState.changing.driver()
+    driver.press(.character(tab.letter), .function(12))
+    #expect(driver.model.tab == tab)
     let first = driver.render(100, 28)
     for _ in Themes.all {
       driver.press(.character("t"), .function(12))
