@@ -7,11 +7,12 @@ internal import Simulation
 /// Each step suggests keys to press, and is complete once their effect is seen, however the user
 /// brought it about.
 package struct Tour: Hashable, Sendable {
-  /// The zero-based index of the tour step being shown.
+  /// The index in `texts` of the instruction being shown.
   package internal(set) var step = 0
-  /// The counters at the time this tour step was first shown.
+  /// The history step and the request count at the time the current instruction was first shown.
   var initialCounters = Counters()
-  /// Whether the user went back to an already completed step, which must not advance automatically.
+  /// Whether the user went back to a tour step that is already complete, so that the tour must not
+  /// skip it automatically.
   var requiresManualAdvance = false
 
   /// The step and request counts by which the tour detects that the user has done what it asked.

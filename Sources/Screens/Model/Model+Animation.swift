@@ -1,15 +1,15 @@
 internal import PBFT
 internal import Simulation
 
-/// The animation, during playback, of the simulated time from one significant event to the next.
+/// The animation that playback shows while simulated time passes between two significant events.
 struct PlaybackAnimation: Hashable, Sendable {
   /// The duration of one frame, at 30 frames per second.
   static let frameDuration: Duration = .milliseconds(33)
 
   let firstStep: Int
   let start: Instant
-  /// The simulated time of each event covered; all but the last are routine events, such as STATUS
-  /// messages.
+  /// The simulated time of each event that this animation spans; all but the last are routine, such
+  /// as STATUS messages.
   let eventTimes: [Instant]
   /// Whether the last event delivers a message; otherwise the cluster is idle until a timer fires.
   let endsWithDelivery: Bool
@@ -25,9 +25,9 @@ struct PlaybackAnimation: Hashable, Sendable {
 
   /// Returns the animation's length in microseconds of real time.
   ///
-  /// Each `speed.interval` shows 20 ms of simulated time, and the animation lasts at least one
-  /// interval. Long waits are capped, idle ones more tightly, so that a slow message still looks
-  /// slow.
+  /// 20 ms of simulated time take one `speed.interval`, which is also the minimum length. The
+  /// maximum is 10 intervals when waiting for a message, so that a slow message still looks slow,
+  /// and 4 intervals otherwise.
   func length(at speed: Speed) -> Double {
     let intervals: Double = Double(end.microseconds - start.microseconds) / 20_000
     return min(max(intervals, 1), endsWithDelivery ? 10 : 4) * Double(speed.interval.microseconds)

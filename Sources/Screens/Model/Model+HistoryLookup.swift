@@ -4,7 +4,8 @@ internal import Simulation
 /// Tracks the simulation state one step earlier, so that the screen can show what the last step
 /// changed.
 extension Model {
-  /// Identifies a step of the current branch by the branch on which it was first recorded.
+  /// Returns an identifier for a step of the current branch: its number, and the branch that first
+  /// recorded it.
   func moment(_ step: Int) -> Moment { Moment(branch: history.owner(of: step), step: step) }
 
   /// The current position and simulation state, captured before an update.
@@ -18,7 +19,8 @@ extension Model {
   /// recomputed by one replay.
   mutating func updatePreviousWorld(_ start: (moment: Moment, world: World)) {
     let step = history.step
-    // A replaced history is detected by a different configuration or simulated time.
+    // If the configuration or the simulated time differs at the same step, another history has been
+    // opened.
     let hasSameConfiguration = start.world.configuration == world.configuration
     if hasSameConfiguration, moment(step) == start.moment, start.world.now == world.now { return }
     if hasSameConfiguration, step > 0, moment(step - 1) == start.moment {

@@ -67,8 +67,9 @@ extension Model {
     showError("paused: \(violation.invariant.name) is violated")
   }
 
-  /// Shows the last note that playback passed as a notice, so that it stays readable until the next
-  /// key.
+  /// Shows the last note attached to a step that playback has just passed.
+  ///
+  /// The note stays on screen until the next key press.
   private mutating func showPassedNote(from step: Int, to next: Int) {
     let notes = history.notes(along: history.path(of: history.branch))
     let passedNote =

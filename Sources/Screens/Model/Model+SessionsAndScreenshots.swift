@@ -4,7 +4,7 @@ package import Simulation
 
 /// Handles file commands and shows their results.
 extension Model {
-  /// Shows a notice, such as the result of a file operation, until the next key.
+  /// Shows a notice, such as the result of a file operation, until the next key press.
   package mutating func showNotice(_ text: String) {
     overlay = nil
     notice = Notice(text)
@@ -50,7 +50,9 @@ extension Model {
     self = model
   }
 
-  /// The file that is open, which the Start tab selects; nil for a new cluster.
+  /// The path of the open file; nil for a new cluster.
+  ///
+  /// Setting it also selects the file on the Start tab.
   package var openFile: String? {
     get { library.openFile }
     set {
@@ -59,7 +61,8 @@ extension Model {
     }
   }
 
-  /// Returns the effect for a prompt command that saves, exports, opens or starts a simulation.
+  /// Returns the effect that the program must carry out for a typed command that saves, exports,
+  /// opens or starts a simulation.
   mutating func execute(_ command: FileCommand) -> UpdateEffect {
     switch command {
     case .save(let path): return .save(path)
@@ -87,12 +90,13 @@ extension Model {
     _ = update(.resize(size))
   }
 
-  /// Switches to the initial tab, unless the protocol does not support it.
+  /// Shows `newTab` at launch, unless the simulated protocol does not support that tab.
   package mutating func start(on newTab: Tab) {
     if newTab != self.tab { _ = perform(.showTab(newTab)) }
   }
 
-  /// Plays the lesson to the given stop, counted from 1, or to its end if `stop` is nil.
+  /// Plays the lesson up to its pause number `stop`, counted from 1, or to its end if `stop` is
+  /// nil.
   ///
   /// Returns the error message if playing fails.
   package mutating func playLesson(to stop: Int? = nil) -> String? {
@@ -115,13 +119,13 @@ extension Model {
     updatePreviousWorld(start)
   }
 
-  /// The accessible title of a screenshot.
+  /// The title of a screenshot, for screen readers.
   package var screenshotTitle: String {
     "PBFTScope: the \(tab.title) tab, step \(history.step) of branch "
       + "\(history.branches[history.branch].name)"
   }
 
-  /// The accessible description of a screenshot, in full sentences.
+  /// A description of a screenshot in full sentences, for screen readers.
   package var screenshotDescription: String {
     commentary.whereLines.map { $0.sentenceCased + ($0.hasSuffix(".") ? "" : ".") }.joined(
       separator: " ")

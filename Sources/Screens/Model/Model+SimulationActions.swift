@@ -2,7 +2,7 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// Performs the key actions that change the simulation.
+/// Handles the key presses that change the simulation.
 extension Model {
   /// Performs a command on the simulation and shows the result as the notice.
   @discardableResult
@@ -55,14 +55,16 @@ extension Model {
     performCommands(world.newRequests(of: [client.id]))
   }
 
+  /// Starts or stops sending client requests automatically every 300 ms.
   mutating func toggleLoad() {
     performCommand(.load(every: world.loadInterval == nil ? .milliseconds(300) : nil))
   }
 }
 
 extension World {
-  /// Returns one request command per client, each appending a value based on the number of requests
-  /// so far.
+  /// Returns one request command per sender.
+  ///
+  /// Each appends the request's running number to the key `x`.
   func newRequests(of senders: [ClientID]) -> [Command] {
     let count: Int = clients.reduce(0) { $0 + $1.lastTimestamp.number + $1.queue.count }
     return senders.enumerated().map { .request($1, .append(key: "x", value: "\(count + $0 + 1)")) }

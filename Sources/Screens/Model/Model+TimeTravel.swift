@@ -6,15 +6,18 @@ internal import Simulation
 
 /// Moves forwards and backwards through the history.
 extension Model {
-  /// Performs a time command on the history.
+  /// Performs a command that navigates or annotates the history, such as `back` or `note`.
   ///
-  /// Returns false, with the reason as the notice, if it fails.
+  /// Returns false, and shows the reason, if the command fails.
   @discardableResult
   mutating func performTimeCommand(_ command: TimeCommand) -> Bool {
     finish(PendingWork(command, in: history))
   }
 
-  /// Reports a time command, and keeps the selection of the Timeline tab on its branch.
+  /// Shows the result of a command that navigates or annotates the history.
+  ///
+  /// If the command deleted a branch, the branch indices stored by the lesson and the Timeline tab
+  /// are updated.
   mutating func reportTimeCommand(_ command: TimeCommand, _ work: PendingWork) {
     if case .forget = command {
       classroom.lesson?.updateBranchIndices(work.initialBranchNames, toMatch: history)
@@ -79,7 +82,7 @@ extension Model {
       : "no events are pending; \(hint(.request))"
   }
 
-  /// Goes back to the step at which the simulation was opened, or from there to step 0.
+  /// Goes back to the step at which the simulation was opened or, if already there, to step 0.
   ///
   /// The user seldom wants to revisit the steps that a loaded scenario or session had already run.
   mutating func goHome() {
@@ -162,8 +165,8 @@ extension Model {
 
 /// Manual stepping, by one event or to the next significant event.
 extension Model {
-  /// The most that one skip may pass over, because routine events such as STATUS messages can go on
-  /// for ever.
+  /// The maximum number of events and amount of time to skip at once; routine events such as STATUS
+  /// messages can go on for ever.
   private static let skipLimit: (events: Int, time: Duration) = (600, .seconds(10))
 
   mutating func stepForward() {
@@ -207,8 +210,8 @@ extension Model {
     return times
   }
 
-  /// Returns whether a skip must stop at the step: it has a note, is a lesson stop, or is followed
-  /// by a command.
+  /// Returns whether skipping must end at the step, because it has a note, the lesson pauses there,
+  /// or a command follows.
   private func mustStopSkipping(_ step: Int) -> Bool {
     if case .command? = history.recordedAction(after: step) { return true }
     return history.note(at: step) != nil

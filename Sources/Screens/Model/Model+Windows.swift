@@ -19,8 +19,8 @@ extension Model {
     set { overlay = newValue.map(Overlay.window) }
   }
 
-  /// Runs `body` on the open window, and then carries out the requests that it made through the
-  /// context.
+  /// Runs `body` on the open window, and then performs the actions that `body` requested through
+  /// its `ActionContext`.
   mutating func updateWindow(_ body: (inout any Window, inout ActionContext) -> Void)
     -> UpdateEffect
   {
@@ -53,8 +53,10 @@ extension Model {
     (window, isRunning) = (menu, false)
   }
 
-  /// Replays the branch without the upcoming command, if there is one; otherwise lists the earlier
-  /// faults that can be taken back.
+  /// Replays the branch without the command that is recorded after the current step.
+  ///
+  /// If there is no such command, opens a list of the earlier faults, from which the user can pick
+  /// one to remove.
   mutating func retract() {
     guard upcomingCommand == nil else { return beginSearch(.retract(step: nil)) }
     let faults: [PastFault] = history.faults.reversed()
@@ -66,8 +68,8 @@ extension Model {
 
   /// Opens or closes the Why window, which explains a replica's progress.
   ///
-  /// There is little to explain about a crashed replica, so the window opens on a running one; a
-  /// digit key switches back.
+  /// There is little to explain about a crashed replica, so a running one is selected instead. The
+  /// user can select the crashed replica again by pressing its number.
   mutating func toggleWhy() {
     if window is WhyWindow { return overlay = nil }
     if world.isCrashed(replica),
@@ -79,8 +81,10 @@ extension Model {
     window = WhyWindow(cell: initialWhyCell)
   }
 
-  /// The phase that the Why window explains first: that of the selected sequence number, if it
-  /// applies to the replica.
+  /// The phase that the Why window explains when it opens.
+  ///
+  /// It belongs to the selected sequence number, provided that the window can explain that number
+  /// for the selected replica.
   private var initialWhyCell: WhyCell {
     if let n = cursor.sequence, world.queryableSequences(at: replica).contains(n.number) {
       return WhyCell(n, at: replica, in: world)
@@ -88,7 +92,8 @@ extension Model {
     return WhyCell(for: replica, in: world)
   }
 
-  /// Opens the Values window at the sequence number that is being explained or is selected.
+  /// Opens the Values window on the sequence number that the Why window explains or, failing that,
+  /// on the selected one.
   mutating func openValues() {
     let n: SequenceNumber? = (window as? WhyWindow)?.cell.sequence ?? cursor.sequence
     let expressions: [WatchExpression] = ValuesWindow.expressions(of: replica, in: world)
@@ -96,8 +101,10 @@ extension Model {
       choice: expressions.firstIndex { $0.quantity == n.map { .phase($0) } } ?? 0)
   }
 
-  /// Opens or closes a comparison of the current branch with the one selected on the Timeline tab,
-  /// or with its parent.
+  /// Opens or closes a window that compares the current branch with another.
+  ///
+  /// The other branch is the one selected on the Timeline tab, or by default the current branch's
+  /// parent.
   mutating func toggleBranchComparison() {
     if window is BranchComparisonWindow { return overlay = nil }
     guard history.branches.count > 1 else {

@@ -1,6 +1,6 @@
 internal import Cells
 
-/// Controls zooming and the large display.
+/// Controls zooming and the large display mode, which shows fewer but bigger items.
 extension Model {
   /// Toggles between showing only the focused pane and showing all panes.
   mutating func zoom() {

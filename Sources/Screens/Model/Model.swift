@@ -18,7 +18,7 @@ package struct Model: SharedState, Sendable {
   var tabs: Tabs = Tabs()
   var overlay: Overlay?
   package internal(set) var prompt: Prompt = Prompt()
-  /// The status or error message that is shown until the next key.
+  /// The status or error message that is shown until the next key press.
   package internal(set) var notice: Notice?
 
   package init(

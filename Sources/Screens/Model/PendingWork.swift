@@ -3,7 +3,8 @@ internal import Language
 package import PBFT
 internal import Simulation
 
-/// A command that may take long and runs in slices, with the state from before it began.
+/// A possibly long-running command that is executed a few steps at a time, with the history's state
+/// from before it began.
 struct PendingWork: Sendable {
   /// The command, breakpoint search or lesson line that started the work.
   enum Origin: Sendable {
@@ -11,9 +12,10 @@ struct PendingWork: Sendable {
     case time(TimeCommand)
     /// A run forwards until a breakpoint's condition becomes true.
     case breakpoint
-    /// A scenario line that is played on the way to the lesson's next stop.
+    /// A line of the lesson's scenario that is played on the way to the next pause.
     case lesson(LessonSegment)
-    /// A replay of the steps before a lesson's stop, up to the first of the user's breakpoints.
+    /// A replay towards the lesson's next pause that ends early, at the first breakpoint set by the
+    /// user.
     case userBreakpoint
   }
 
@@ -53,9 +55,12 @@ struct PendingWork: Sendable {
 /// An operation continues until it finishes or the user interrupts it. The resulting model does not
 /// depend on how the work was sliced.
 extension Model {
-  /// The number of steps in the first slice, which is enough to finish almost any key action.
+  /// The number of steps that run as soon as work begins; enough to finish the action of almost any
+  /// key press.
   private static let stepsInFirstSlice = 1_000
-  /// The number of steps between two clock readings; with signatures they take a few milliseconds.
+  /// The number of steps to run between checks of the clock.
+  ///
+  /// They take a few milliseconds if messages are signed.
   private static let stepsPerSlice = 16
 
   /// Whether a long operation is in progress; ``proceed(until:clock:)`` continues it.
@@ -70,8 +75,8 @@ extension Model {
     return beginWork()
   }
 
-  /// Runs the first slice of the pending work, or all of it if slicing is off; returns false on an
-  /// error.
+  /// Runs the first steps of the pending work, or all of it if `runsWorkInSlices` is false; returns
+  /// false on an error.
   @discardableResult
   mutating func beginWork() -> Bool {
     isRunning = false

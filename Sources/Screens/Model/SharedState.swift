@@ -27,13 +27,15 @@ extension SharedState {
   /// The number of replicas, including any that are not members of the current configuration.
   var machineCount: Int { world.settings.machineCount }
 
-  /// Whether the open scenario names several protocols.
+  /// Whether the open scenario compares several protocols side by side.
   var comparesProtocols: Bool { lesson?.scenario.otherProtocols.isEmpty == false }
 
-  /// The user's own command that the next step would repeat; nil if an event or a line of the lesson comes next.
+  /// The command that the user issued at this step earlier, and that stepping forward would replay.
+  ///
+  /// It is nil if the next step is an event, or a command from the lesson.
   var upcomingCommand: Command? {
     guard let command = history.nextCommand, !display.isRecorded else { return nil }
-    // The program itself sends the first request of a new cluster.
+    // Ignore the first request of a new cluster, which is sent by the program and not by the user.
     if history.step == 0, case .request = command { return nil }
     let isScripted: Bool =
       lesson?.reachedStops.contains { $0.step > history.step && $0.isOnCurrentBranch(of: history) }
@@ -41,12 +43,14 @@ extension SharedState {
     return isScripted ? nil : command
   }
 
-  /// Whether an exercise is counting the user's commands, in which case a key issues as few as
-  /// possible.
+  /// Whether an exercise is counting the user's commands.
+  ///
+  /// If so, each key press issues as few commands as possible.
   var countsCommands: Bool { lesson?.attempt?.attempt.assignment.isTask == true }
 
-  /// Whether an exercise is unsolved, so that Space toggles playback; always false in plain mode,
-  /// which has no playback.
+  /// Whether the user is working on an unsolved exercise, during which Space toggles playback.
+  ///
+  /// It is always false in the line-based `--plain` mode, which has no playback.
   var isSolving: Bool { !display.isPlainMode && hasOpenTask }
 
   /// Whether an unsolved task is on the screen, in which case no hint may suggest a command.
@@ -54,14 +58,14 @@ extension SharedState {
     lesson?.attempt.map { $0.attempt.assignment.isTask && !$0.attempt.isSolved } == true
   }
 
-  /// The question on the screen, if there is one.
+  /// The quiz or lesson question on the screen, if there is one.
   package var activeQuestion: ActiveQuestion? {
     if let quizSession = classroom.quizSession { return quizSession.activeQuestion }
     guard let lesson, let stop = lesson.lastPassedStop(in: history) else { return nil }
     return lesson.activeQuestion(at: stop)
   }
 
-  /// The items that the lesson highlights at the current stop.
+  /// The items that the lesson highlights at its current pause.
   var highlightTargets: [HighlightTarget] {
     guard let lesson, let stop = lesson.lastPassedStop(in: history),
       let line = lesson.line(of: stop)

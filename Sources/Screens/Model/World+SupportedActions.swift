@@ -12,7 +12,8 @@ extension World {
     }
   }
 
-  /// Returns whether the simulated protocol supports the plain-mode query.
+  /// Returns whether the simulated protocol supports a query typed in the line-based `--plain`
+  /// mode.
   func isAvailable(_ query: TabQuery) -> Bool { supports(.inspection) || !query.requiresPBFT }
 
   /// Returns whether the simulated protocol supports the tab.

@@ -7,9 +7,9 @@ internal import Simulation
 
 /// Plain mode, the line-based interface: reads one line and prints lines in reply.
 ///
-/// It uses the same model as the screen, and commands take the same path as at the `:` prompt, so
-/// both modes have the same abilities and information. The reply is a sentence for each step
-/// forwards, or after `full` a line for each event; after a move backwards it is the new position.
+/// It shares the model and the command handling of the full-screen interface, so both offer the
+/// same features. A move forwards prints one sentence per step or, after the `full` command, one
+/// line per event. A move backwards prints the new position.
 extension Model {
   /// Handles one line of plain-mode input and prints the result, without escape codes or control
   /// characters.
@@ -71,7 +71,8 @@ extension Model {
 
   /// Returns whether the line answers the open question without the `answer` keyword.
   ///
-  /// Free-text answers never count, because they could be commands.
+  /// A question that expects a word or a digest needs the keyword, because such an answer could be
+  /// a command.
   func isBareAnswer(_ line: String) -> Bool {
     guard let activeQuestion, !activeQuestion.isRevealed, !line.isEmpty else { return false }
     if Int(line) != nil { return true }
@@ -192,7 +193,8 @@ extension Model {
     return effect
   }
 
-  /// Returns the last step that the paths to the current moment and to `earlier` have in common.
+  /// Returns the last step that the current position and `earlier` have in common in their
+  /// histories.
   private func lastCommonStep(with earlier: Moment) -> Int {
     var step = min(earlier.step, history.step)
     while step > 0 {

@@ -5,7 +5,8 @@ internal import Simulation
 
 /// Executes `:` prompt commands in plain mode.
 extension Model {
-  /// Carries out a command, answers a condition, or says what to type instead.
+  /// Executes a command or evaluates a condition, and prints the result; prints an error if the
+  /// line is neither.
   mutating func executeAndPrint(_ line: String, _ printLine: (String) -> Void) -> UpdateEffect {
     let vocabulary: Vocabulary = Vocabulary(world.configuration)
     let rejection: LanguageError
@@ -27,14 +28,14 @@ extension Model {
     }
   }
 
-  /// Returns the commands that the lenient parser reads into a line whose plain-mode arguments were
-  /// invalid, if any.
+  /// Parses a line leniently after it has failed as a plain-mode command; returns nil if that fails
+  /// too.
   func interpretation(of line: String) -> [PromptCommand]? {
     try? PromptCommand.interpreting(
       line, rejectedWith: LanguageError(line: 1, column: 1, problem: ""), in: promptContext)
   }
 
-  /// Prints the canonical form of commands, and carries them out.
+  /// Prints leniently parsed commands in their standard spelling, and then executes them.
   mutating func executeAndPrint(
     interpreted commands: [PromptCommand], _ printLine: (String) -> Void
   )

@@ -4,10 +4,11 @@ internal import PBFT
 internal import Scenarios
 internal import Simulation
 
-/// A plain-mode command that does what a key does on the screen.
+/// A command of the line-based `--plain` mode that replaces a key press of the full-screen
+/// interface.
 ///
-/// Other commands print what a tab shows (`TabQuery`); any other line is parsed as the scenario
-/// language.
+/// Commands that print a tab's contents are `TabQuery` values; any other line is parsed as the
+/// scenario language.
 enum PlainModeCommand: String, CaseIterable {
   case next
   case previous
@@ -139,7 +140,8 @@ extension Model {
     return perform(action)
   }
 
-  /// Moves to the lesson's next stop or, without a lesson, one event forward.
+  /// Moves to the lesson's next pause or, without a lesson, one event forward, and prints the
+  /// result.
   private mutating func advanceAndPrint(_ printLine: (String) -> Void) -> UpdateEffect {
     guard lesson != nil else { return printingSteps(printLine) { $0.performAndRefresh(.forward) } }
     let stopCountBefore = lesson?.reachedStops.count
@@ -148,7 +150,7 @@ extension Model {
     return effect
   }
 
-  /// Prints the narration of the lesson's current stop.
+  /// Prints the lesson's explanatory text for its current pause.
   private func printNarration(_ printLine: (String) -> Void) {
     guard let lesson, let stop = lesson.lastPassedStop(in: history) else { return }
     let narration =
@@ -234,8 +236,8 @@ extension Model {
     let name: String = PlainModeCommand([first])?.rawValue ?? first
     let plainModeLines = plainModeHelpEntries.filter { $0.name == name }
       .map { "\($0.pattern): \($0.explanation)" }
-    // Except for the listed names, a plain-mode command differs from the prompt command of the same
-    // name, so the prompt's help does not apply.
+    // Help for a `:` prompt command applies to the plain-mode command of the same name only for the
+    // names listed here.
     let isPlainModeOnly: Bool =
       !plainModeLines.isEmpty && !["next", "rule", "open", "help", "state", "log"].contains(name)
     let guide: [String] = isPlainModeOnly ? ["example: \(example(of: name))"] : help(on: line) ?? []

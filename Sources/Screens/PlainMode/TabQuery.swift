@@ -32,7 +32,10 @@ extension TabQuery {
 }
 
 extension TabDefinition {
-  /// Makes a query, which gets a copy of the tab's state once the scans in `needs` are complete.
+  /// Creates a plain-mode query for this tab.
+  ///
+  /// The query first completes the history scans listed in `needs`, and then calls `answer` with a
+  /// copy of the tab's state.
   static func query(
     _ name: String, as pattern: String? = nil, argumentCount count: Int? = nil,
     requiresPBFT: Bool = false,

@@ -2,7 +2,8 @@ internal import Language
 package import PBFT
 internal import Simulation
 
-/// The commands `search`, `needed` and `retract`.
+/// Runs the commands `search` (find an attack), `needed` (find which faults matter) and `retract`
+/// (remove a past command).
 extension Model {
   /// Begins the command; ``proceed(until:clock:)`` or ``finishSearch(clock:showProgress:output:)``
   /// continues it.
@@ -19,7 +20,8 @@ extension Model {
     }
     (overlay, notice, isRunning) = (nil, nil, false)
     guard !pending.runsWorkInSlices, !display.isPlainMode else { return showSearchProgress() }
-    // Without a clock, as in a screenshot, each increment counts as 20 ms.
+    // No real clock is available here (when taking a screenshot, for example), so assume that each
+    // iteration takes 20 ms.
     var increments: Int = 0
     while pending.search != nil {
       continueSearch(at: .milliseconds(20 * increments))
@@ -27,7 +29,7 @@ extension Model {
     }
   }
 
-  /// Does one increment of the search, and shows the result if that was the last.
+  /// Advances the search a little, and shows the result if it has finished.
   mutating func continueSearch(at time: Duration) {
     guard var work = pending.search.take() else { return }
     do throws(CommandError) {
@@ -80,8 +82,10 @@ extension Model {
     if !lines.isEmpty { window = TextWindow(title: command.text, lines: lines) }
   }
 
-  /// Switches to the branch that omits the retracted command, at the same simulated time or just
-  /// after the fork.
+  /// Switches to the branch that omits the retracted command.
+  ///
+  /// It keeps the current simulated time, but moves at least one step past the fork. From the end
+  /// of the old branch, it moves to the end of the new one.
   private mutating func show(retraction summary: String, after fork: Int, on newHistory: History) {
     let (now, isAtEnd, isBeforeFork): (Instant, Bool, Bool) = (
       world.now, history.step == history.end, history.step <= fork

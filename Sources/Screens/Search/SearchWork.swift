@@ -6,7 +6,7 @@ internal import Simulation
 
 /// A `search`, `needed` or `retract` command in progress.
 ///
-/// It works on copies, so stopping it at any time leaves the history as it was.
+/// The work is done on a copy of the history, so interrupting it changes nothing.
 struct SearchWork: Sendable {
   /// The current stage of the work.
   ///
@@ -23,9 +23,11 @@ struct SearchWork: Sendable {
   struct Report: Sendable {
     let summary: String
     var lines: [String] = []
-    /// Whether the lines describe an attack, and are also notes on its branch.
+    /// Whether `lines` describe an attack that the search found.
+    ///
+    /// The attack's branch carries the same description as notes.
     var isAttack: Bool = false
-    /// The step after which a command was taken back.
+    /// For `retract`, the last step before the removed command, where the new branch forks.
     var fork: Int?
   }
 
@@ -35,8 +37,8 @@ struct SearchWork: Sendable {
   private var lastReading: Duration?
   private var elapsed: Duration = .seconds(0)
 
-  /// The steps per increment when trying out a run and when recording a branch; either takes a few
-  /// milliseconds.
+  /// The number of steps per call of `proceed` when replaying a run and when recording a branch;
+  /// each takes a few milliseconds.
   private static let (trialSteps, recordedSteps): (Int, Int) = (1_000, 16)
 
   init(_ command: SearchCommand, in history: History) throws(CommandError) {
@@ -51,7 +53,10 @@ struct SearchWork: Sendable {
     }
   }
 
-  /// Does one increment; when it is done, returns the report and any changed history.
+  /// Does a small part of the work.
+  ///
+  /// Returns nil until the work is finished, and then the report, with the new history if a branch
+  /// was added.
   mutating func proceed(in history: History, at time: Duration) throws(CommandError)
     -> (report: Report, history: History?)?
   {

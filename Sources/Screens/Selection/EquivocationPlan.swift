@@ -2,18 +2,19 @@ internal import Evidence
 internal import PBFT
 internal import Simulation
 
-/// The commands with which a key or the fault menu makes a replica equivocate.
+/// The commands that make a replica equivocate when the user asks for it by key press or from the
+/// fault menu.
 ///
-/// A primary cannot invent requests, so clients send the two that it needs. Equivocating backups collude with an
-/// equivocating primary.
+/// A primary cannot invent requests, so the plan has clients send two. Equivocating backups collude
+/// with an equivocating primary.
 struct EquivocationPlan {
   private(set) var commands: [Command] = []
   private(set) var explanation: String?
 
   /// Plans the equivocation of replica `id`.
   ///
-  /// If `isCounted` is true, as in an exercise that counts commands, the plan is a single command
-  /// and `requestHint` says how to send the requests.
+  /// If `countsCommands` is true, as in an exercise, the plan is a single command. The user must
+  /// then send the requests, and `requestHint` says how.
   init(for id: ReplicaID, in world: World, isCounted: Bool, _ requestHint: String) {
     let equivocators: [ReplicaID] = world.machines.filter {
       !world.isCrashed($0) && world.equivocation(of: $0) != nil
@@ -31,7 +32,8 @@ struct EquivocationPlan {
       return
     }
     let accomplices: [ReplicaID] = equivocators.filter { $0 != primary && $0 != id } + [id]
-    // Named recipients must be chosen again, so that each request goes to a correct backup.
+    // The primary's equivocation lists its recipients. Split them again, so that each request still
+    // reaches a correct backup.
     if world.conflictingProposals(of: primary) == nil, let old = world.equivocation(of: primary),
       old.shares.count == 2
     {
@@ -74,8 +76,9 @@ struct EquivocationPlan {
       of: zip(clients, waiting).filter { $1 == nil && $0.queue.isEmpty }.map(\.0.id))
   }
 
-  /// Returns an equivocation that sends one request to each half of the correct backups; colluding
-  /// backups get the first.
+  /// Returns an equivocation that sends a different request to each half of the correct backups.
+  ///
+  /// Colluding backups receive the first request.
   private static func split(
     _ requests: [RequestName], by primary: ReplicaID, with accomplices: [ReplicaID], in world: World
   )

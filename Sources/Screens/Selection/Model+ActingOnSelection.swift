@@ -18,8 +18,8 @@ extension Model {
       where: remaining.contains)
   }
 
-  /// If a message is selected, makes its recipient the current replica, for the windows that
-  /// describe a replica.
+  /// Selects the recipient of the selected message, so that a window that is about to open
+  /// describes that replica.
   mutating func selectRecipientOfSelectedMessage() {
     guard overlay == nil, case .copy(let copy) = selection, case .replica(let id) = copy.to else {
       return

@@ -4,7 +4,7 @@ internal import Simulation
 
 /// An action that is available for the selected item.
 ///
-/// The keys, the footer and the actions menu all use the same list of these.
+/// Key handling, the footer and the actions menu all work from one list of offered actions.
 struct OfferedAction: Hashable, Sendable {
   let action: Action
   /// The action's title in the actions menu.
@@ -152,7 +152,7 @@ extension Model {
     let dropAll: OfferedAction = offer(
       .dropAll, .drop, "Drop \(copiesPhrase)", on: allCopies,
       hint: allCopies.count > 1 ? "drop all" : nil)
-    // Other replicas forward a primary's PRE-PREPARE and NEW-VIEW, so those must be blocked from
+    // Other replicas can forward a primary's PRE-PREPARE or NEW-VIEW, so block such a message from
     // every sender.
     let canBeForwarded: Bool = [.prePrepare, .newView].contains(first.message.kind)
     let resentPattern: LinkPattern =

@@ -3,15 +3,18 @@ internal import Explanations
 internal import PBFT
 internal import Simulation
 
-/// The highlighted item, on which the keys act; each tab supplies its own.
+/// The highlighted item that key presses act on.
+///
+/// Each tab decides which item is selected.
 enum SelectedItem: Hashable, Sendable {
   case replica(ReplicaID)
   /// Both directions of a link.
   case link(NodePair)
-  /// One recipient's copy of a message; a selected vote is represented by the message that carries
-  /// it.
+  /// A message to one recipient.
+  ///
+  /// A selected vote is represented by the message that carries it.
   case copy(MessageCopy)
-  /// A message with all its copies, as in a row of the Ladder tab.
+  /// A message with one copy per recipient, as shown in a row of the Ladder tab.
   case message([MessageCopy])
   /// An item that no fault applies to, such as `seq 5` or `a branch`.
   case other(name: String)
@@ -50,7 +53,7 @@ enum SelectedItem: Hashable, Sendable {
   }
 }
 
-/// One copy of a message as a tab shows it, whether or not it is in flight.
+/// One recipient's copy of a message, whether or not it is still in flight.
 struct MessageCopy: Hashable, Sendable {
   /// The message ID; nil if the message has not been sent or the tab does not know the ID.
   let id: Int?
@@ -70,8 +73,9 @@ extension SharedState {
     selectedInFlightMessage.map { .copy(MessageCopy($0)) } ?? .replica(replica)
   }
 
-  /// The message selected in the in-flight list; once it has left the list, the next message to
-  /// arrive.
+  /// The message selected in the in-flight list.
+  ///
+  /// If that message is no longer in flight, this is the next one to arrive.
   var selectedInFlightMessage: Envelope? {
     guard cursor.focus == .messages else { return nil }
     let inFlight: [Envelope] = world.inFlight

@@ -12,7 +12,7 @@ extension Model {
   /// A formatter for each of ``comparedHistories``; all of them give a request the same label.
   package var comparedFormatters: [EventFormatter] { exportedScenes.map(\.formatter) }
 
-  /// A scene for each of ``comparedHistories``, describing only that history's cluster.
+  /// The drawing state for each of ``comparedHistories``, in the same order.
   var exportedScenes: [Scene] {
     var model: Model = self
     model.cursor.tab = .cluster
@@ -42,8 +42,10 @@ extension Model {
     if comparesProtocols { update(CompareTab.self) { $0.synchronise(with: $1.scene) } }
   }
 
-  /// Moves to a point in the history and draws the screen; at a lesson's stop, it draws the tab
-  /// that the lesson selects.
+  /// Moves to a point in the history and draws the screen.
+  ///
+  /// If `stop` gives the index of a pause in the lesson, the tab that the lesson shows at that
+  /// pause is drawn.
   package mutating func screenshot(at moment: Moment, stop: Int?, size: Size) -> CellBuffer {
     seek(Moment(branch: moment.branch, step: max(moment.step - 1, 0)))
     let previous: World = world
@@ -61,8 +63,10 @@ extension Model {
     return draw(self, size)
   }
 
-  /// Draws the tab that the lesson selects at a stop; nil for tabs that the export's own diagram
-  /// and replica cards replace.
+  /// Draws the tab that the lesson shows at the given pause.
+  ///
+  /// Returns nil for the Cluster, Network, Diagram and Compare tabs, because exports draw that
+  /// content themselves.
   package func tabScreenshot(ofStop stop: Int, size: Size) -> (title: String, cells: CellBuffer)? {
     var model: Model = self
     model.lesson?.lastVisitedStop = stop

@@ -3,8 +3,9 @@ internal import Explanations
 internal import PBFT
 internal import Simulation
 
-/// The text of the Cluster tab at one moment, for outputs that lay it out in their own way.
+/// The text of the Cluster tab at one step, for export formats that do their own layout.
 package struct ClusterSummary: Sendable {
+  /// The text of one replica's box on the Cluster tab.
   package struct Card: Hashable, Sendable {
     package let title: Span
     package let isCrashed: Bool
@@ -15,7 +16,8 @@ package struct ClusterSummary: Sendable {
     package let log: [[Span]]
   }
 
-  /// The protocol, the size, the view, the faults and whether the cluster is safe.
+  /// The heading line, which gives the protocol, the cluster size, the view, the faults and whether
+  /// the cluster is safe.
   package let heading: [Span]
   package let cards: [Card]
   /// A line for each client that has sent a request.

@@ -2,30 +2,32 @@ package import Language
 package import Scenarios
 package import Simulation
 
-/// The narration, question and assignment at one stop of a lesson, without the speaker's notes.
+/// The narration, question and assignment at one stop (pause) of a lesson, without the speaker's
+/// notes.
 package struct StopSummary: Sendable {
   package let text: String
-  /// The question that the stop asks, or whose answer it reveals.
+  /// The question that is asked or answered at this pause of the lesson.
   package let question: Scenario.QuestionBlock?
-  /// Whether the stop reveals the question's answer rather than asking the question.
+  /// Whether the lesson reveals the answer here, rather than asking the question.
   package let revealsAnswer: Bool
   /// The question's solution; nil without a question, or if the lesson was not played as far as the
   /// answer.
   package let solution: Solution?
   package let assignment: Assignment?
 
-  /// Whether the stop has no content, as at the end of a scenario that is not a lesson.
+  /// Whether there is no narration, question or assignment, as at the end of a scenario that is not
+  /// a lesson.
   package var isEmpty: Bool { text.isEmpty && question == nil && assignment == nil }
 }
 
 extension Lesson {
-  /// The history position of each stop that has been reached; nil for a stop whose branch was
+  /// The history position of each lesson pause reached so far; nil for a pause whose branch was
   /// deleted.
   package var stopMoments: [Moment?] {
     reachedStops.map { stop in stop.branch.map { Moment(branch: $0, step: stop.step) } }
   }
 
-  /// A summary for each stop that has been reached.
+  /// Returns a summary of each lesson pause reached so far.
   package func stopSummaries(in history: History) -> [StopSummary] {
     let moments: [Moment?] = stopMoments
     func solution(of block: Scenario.QuestionBlock) -> Solution? {

@@ -5,8 +5,9 @@ package struct Cursor: Sendable {
   package internal(set) var tab: Tab = .cluster
   package internal(set) var focus: Focus = .replicas
   package internal(set) var replica: ReplicaID = ReplicaID(0)
-  /// The ID of the selected message; once it is no longer in flight, the next message to arrive is
-  /// selected.
+  /// The ID of the selected message.
+  ///
+  /// Once that message is no longer in flight, the selection moves to the next one to arrive.
   package internal(set) var message: Int?
   /// The selected sequence number; nil means the one currently in progress.
   package internal(set) var sequence: SequenceNumber?

@@ -4,9 +4,11 @@ internal import Evidence
 /// The size of the screen, and how much is shown on it.
 package struct Display: Sendable {
   package internal(set) var size: Size = .zero
-  /// In plain mode, hints name commands instead of keys.
+  /// Whether the program runs in the line-based `--plain` mode, whose hints name commands instead
+  /// of keys.
   package var isPlainMode: Bool = false
-  /// Whether the user wants the large display; see ``isBig``.
+  /// Whether the user asked for the large display, which shows fewer but bigger items; see
+  /// ``usesLargeDisplay``.
   package internal(set) var isLarge: Bool = false
   /// The user's choice of whether to show details; if nil, they are shown when the screen is tall
   /// enough.
@@ -34,11 +36,12 @@ package struct Display: Sendable {
 
   var showsDetails: Bool { wantsDetails ?? (size.rows >= 44 && !isBig) }
 
-  /// Whether any tab fits on the screen.
+  /// Whether the terminal is large enough to draw a tab at all.
   var meetsMinimumSize: Bool { fits(minimumBigModeSize) }
   var fitsOnlyLargeDisplay: Bool { meetsMinimumSize && !fits(minimumScreenSize) }
 
-  /// Whether the Cluster tab has space for the network or the diagram below the replica cards.
+  /// Whether the Cluster tab has space to draw the network or the sequence diagram below the
+  /// replicas.
   var fitsNetworkOrDiagram: Bool { size.columns >= 100 && size.rows >= 34 && !isBig && !isZoomed }
 
   /// Whether the network and the diagram fit side by side.

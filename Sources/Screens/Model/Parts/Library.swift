@@ -5,7 +5,8 @@ package struct Library: Sendable {
   package var solved: SolvedExercises = SolvedExercises()
   /// The path of the open file as it is shown to the user; nil for a new cluster.
   var openFile: String?
-  /// Whether the session is written to the journal, and so survives when something else is opened.
+  /// Whether the session is saved automatically, so that it is not lost when another file is
+  /// opened.
   package var isAutosaved: Bool = true
 
   /// The names of the scenarios that demonstrate why a protocol rule is needed; nil if none have

@@ -11,7 +11,8 @@ enum Lookup: Sendable {
 ///
 /// The history is scanned a few chunks at a time, so that key presses are not delayed.
 package struct Lookups: Sendable {
-  /// The number of history chunks that each scan covers per input; two take about half a frame.
+  /// The number of history chunks that a scan reads after each key press or tick; two take about
+  /// half a frame to read.
   static let chunksPerInput: Int = 2
 
   /// The simulation one step earlier; nil at the first step.
@@ -21,7 +22,9 @@ package struct Lookups: Sendable {
   var messages: MessageLog = MessageLog()
   private(set) var costs: MessageCostTracker = MessageCostTracker()
   private(set) var violations: EventArchive = EventArchive(of: .violations)
+  /// The past values of the expressions that the user is watching.
   private(set) var watched: WatchHistory = WatchHistory()
+  /// The past values of the expressions listed in the Values window.
   private(set) var values: WatchHistory = WatchHistory()
 
   /// Continues a scan by at most `chunkLimit` chunks of the history, or to the end if that is nil.

@@ -43,7 +43,7 @@ package enum Speed: Int, Hashable, Sendable, CaseIterable {
     }
   }
 
-  /// How many events happen at a tick.
+  /// The number of events that run on each playback tick.
   var stepsPerTick: Int { self == .fastest ? 10 : 1 }
 
   /// The label shown on the screen, as a multiple of the normal speed.

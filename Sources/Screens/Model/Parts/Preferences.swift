@@ -4,7 +4,8 @@ package import Cells
 package struct Preferences: Sendable {
   package internal(set) var theme: Theme
   package var glyphs: Glyphs
-  /// The theme follows the background of the terminal until the user chooses one.
+  /// Whether the theme adapts to the terminal's background colour, as it does until the user
+  /// chooses a theme.
   package var followsTerminal: Bool = false
   package internal(set) var keys: KeyMap = .standard
   package internal(set) var speed: Speed = .normal
@@ -12,6 +13,6 @@ package struct Preferences: Sendable {
   package var hasMotion: Bool = true
   /// Whether the program captures the mouse, which disables text selection in the terminal.
   package var hasMouse: Bool = true
-  /// Whether plain mode prints one sentence for each step.
+  /// Whether the line-based `--plain` mode prints only one sentence for each step.
   var printsBriefly: Bool = true
 }

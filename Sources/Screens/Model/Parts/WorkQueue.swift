@@ -1,11 +1,13 @@
 internal import Simulation
 
-/// The work that may take longer than a frame.
+/// The operations in progress that may take longer than one screen frame.
 package struct WorkQueue: Sendable {
-  /// Whether work advances only in calls to ``Model/proceed(until:clock:)``; otherwise each update
-  /// finishes it.
+  /// Whether long operations run a little at a time, in calls to ``Model/proceed(until:clock:)``,
+  /// rather than all at once.
   package var runsWorkInSlices: Bool = false
-  /// Returns whether the user has asked to interrupt; polled by work that does not run in slices.
+  /// Returns whether the user has asked to interrupt the work.
+  ///
+  /// It is polled when `runsWorkInSlices` is false.
   package var isStopped: @Sendable () -> Bool = { false }
   /// The pasted lines being executed; nil once all are done.
   var pasted: PastedLines?

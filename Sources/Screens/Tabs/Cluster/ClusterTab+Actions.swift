@@ -5,7 +5,7 @@ internal import Simulation
 
 /// A key or click action specific to the Cluster tab.
 enum ClusterAction: TabAction {
-  /// Swaps the network and the diagram below the cards.
+  /// Switches the area below the replicas between the network and the sequence diagram.
   case swapNetworkAndDiagram
   /// A click on the line of a replica's log that describes the message with this ID.
   case logLine(ReplicaID, message: Int)
@@ -29,7 +29,7 @@ enum ClusterAction: TabAction {
   }
 }
 
-/// Maps a click inside a replica's card to a sequence number, its phase, or a log line.
+/// Maps a click inside a replica's box to a sequence number, its phase, or a log line.
 extension ClusterDrawing {
   func target(at position: Position, in card: ReplicaCard) -> ClickTarget {
     let row: Int = position.y - card.sequences.y

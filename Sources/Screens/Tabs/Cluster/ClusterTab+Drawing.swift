@@ -8,7 +8,8 @@ internal import Simulation
 struct ClusterLayout {
   /// The region that holds all the replicas.
   let replicas: Region
-  /// The region of each replica's card; empty if the replicas are shown as table rows.
+  /// The region of each replica's card (its bordered box); empty if the replicas are shown as table
+  /// rows.
   let cards: [Region]
   let clients: Region
   /// The region for the network, the diagram, or both.
@@ -78,8 +79,9 @@ struct ClusterDrawing: Drawing {
   }
 }
 
-/// Draws one table row per replica when cards do not fit, in several side-by-side blocks if the
-/// screen is short.
+/// Draws the replicas as table rows when there is no space for a box each.
+///
+/// A short screen gets several tables side by side.
 extension ClusterDrawing {
   func replicaRowParts(_ region: Region, _ n: SequenceNumber) -> [ScreenPart] {
     let ids: [ReplicaID] = world.machines
@@ -142,8 +144,8 @@ extension ClusterDrawing {
   }
 }
 
-/// Draws the row below the cards, with each client's request or result and a count of the messages
-/// in flight.
+/// Draws the row below the replicas, with each client's request or result and a count of the
+/// messages in flight.
 extension ClusterDrawing {
   func drawClients(_ buffer: inout CellBuffer, _ region: Region) {
     let row: Region = region.inset(horizontally: 1)

@@ -7,8 +7,8 @@ internal import Simulation
 /// Draws the Cluster tab in the large display: one sequence number, with each replica's request and
 /// phase for it.
 extension ClusterDrawing {
-  /// The smallest large card: a border around three lines that are as wide as the longest phase
-  /// name.
+  /// The minimum size of a replica's box in the large display: a border around three lines that fit
+  /// the longest phase name.
   private static let minimumLargeCardSize: Size = Size(columns: 16, rows: 5)
 
   func largeDisplayParts(_ region: Region) -> [ScreenPart] {
@@ -26,7 +26,8 @@ extension ClusterDrawing {
         left: region.columns >= 80 ? scene.viewPanelWidths(view)[1] : 0)
       return [scene.viewPanel(view, panel)] + replicaRowParts(table, n)
     }
-    // The view number takes only columns that the cards can spare.
+    // Give the view-number panel only as much width as the replica boxes can lose without needing
+    // another row.
     let (panel, cardArea): (Region, Region) = body.split(
       left: scene.viewPanelWidths(view).first { rowCount(body.columns - $0) == rows } ?? 0)
     let cards: [Region] = cardArea.rows(rows).flatMap { $0.columns((ids.count + rows - 1) / rows) }

@@ -30,7 +30,7 @@ extension ClusterDrawing {
   /// One formatted line of a replica's log.
   struct LogLine {
     let spans: [Span]
-    /// The symbol for a received message's verdict, drawn at the right edge.
+    /// The symbol at the right edge that shows whether a received message was accepted.
     var verdictMark: Span?
     /// The ID of the message that the line describes, if any.
     let message: Int?
@@ -74,7 +74,8 @@ extension ClusterDrawing {
     return Array(lines.prefix(count))
   }
 
-  /// Returns wordings of the reason why a message was not accepted, longest first.
+  /// Returns alternative texts for why a message was not accepted, from longest to shortest, so
+  /// that the caller can pick one that fits.
   private func reasons(_ result: RuleResult) -> [String] {
     let briefReasons: [String] =
       result.verdict == .refused ? formatter.briefReasons(rejectedBy: result.rule) : []
@@ -124,8 +125,8 @@ extension ClusterDrawing {
           request.isEmpty ? " \(n.number)" : request
         ]
     }
-    // For a repeated message, drop the details before the sender, which better distinguishes groups
-    // of repeats.
+    // When a repeated message must be shortened, omit its details and keep its sender, which tells
+    // such lines apart better.
     if entry.count > 1, entry.peer != nil { subjects.append("") }
     // Only the primary sends a valid PRE-PREPARE, so a narrow log can omit the sender.
     let isSenderImplied: Bool =
@@ -166,8 +167,8 @@ extension ClusterDrawing {
       let traceEvents = history.recentEvents[index]
       end = index
       var sent: [Message] = []
-      // A twin is a second instance of the replica. A step's sends come from the twin exactly if
-      // the twin received the step's input.
+      // A twin is a second running copy of the replica. If the twin handled this step's message or
+      // timeout, it also sent the step's messages.
       let isByTwin = traceEvents.contains { traceEvent in
         switch traceEvent.kind {
         case .ofTwin(.receive(_, _, _, node, _)), .ofTwin(.timerFired(node, _)): true
@@ -176,7 +177,7 @@ extension ClusterDrawing {
       }
       for traceEvent in traceEvents.reversed() {
         if case .send(_, let message, node, _, _) = traceEvent.kind {
-          // A broadcast is one line.
+          // Show a broadcast once, not once per recipient.
           if sent.contains(message) { continue }
           sent.append(message)
         }

@@ -188,8 +188,10 @@ extension ClusterDrawing {
     return Span("\(min(now.have, now.need)) of \(now.need)", style.changed(if: now != previous))
   }
 
-  /// Lists the voters; a vote for a digest other than the proposed one shows that request's label
-  /// after a colon.
+  /// Lists the replicas that voted.
+  ///
+  /// One that voted for a request other than the proposed one is shown with that request's letter,
+  /// as in `R2:B`.
   private func voters(_ slot: SlotSummary, _ votes: [SlotSummary.Vote]) -> Span {
     let names = votes.sorted { $0.replica < $1.replica }.map { vote in
       slot.matches(vote)
