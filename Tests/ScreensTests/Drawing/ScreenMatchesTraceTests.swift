@@ -8,7 +8,7 @@ import Testing
 
 @testable import Screens
 
-/// Properties of random runs, checked against the replicas and the trace.
+/// Compares the screen with the replicas' state and the event trace during runs with random faults.
 @Suite struct `The screen agrees with the replicas and the trace` {
   static let clusters = [
     "", "K=2 L=4", "n=5", "n=7", "n=16", "spare=1 K=2 L=4", "protocol=vr", "protocol=paxos n=5",
@@ -60,7 +60,7 @@ import Testing
       for id in world.machines where !world.isFaulty(id) && world.lastSequence > .zero {
         var rows = screen.lines(of: try #require(panes.first { $0.name == "\(id)" }).region)
         if rows.count > 1 {
-          // A card has one row for everything up to a stable checkpoint.
+          // A replica's pane merges all sequence numbers up to the stable checkpoint into one row.
           guard n > world.latestStableCheckpoint else { continue }
           let section = rows.map { String($0.dropFirst().dropLast()) }.prefix {
             !$0.hasPrefix(" log ")
@@ -84,7 +84,7 @@ import Testing
   }
 
   @Test(arguments: clusters)
-  func `every message in flight is drawn at its place or counted, and no labels overlap`(
+  func `the Network tab draws or counts every message in flight, without overlaps`(
     _ cluster: String
   ) throws {
     var (drawn, inPlace) = (0, 0)
@@ -135,7 +135,7 @@ import Testing
   }
 
   @Test(arguments: clusters)
-  func `every diagram arrow matches a traced message, however the step was reached`(
+  func `every arrow in the sequence diagram matches a message in the trace`(
     _ cluster: String
   )
     throws
@@ -175,7 +175,7 @@ import Testing
   }
 
   @Test(arguments: clusters.filter { $0 != "n=16" })
-  func `housekeeping changes no protocol state`(_ cluster: String) throws {
+  func `routine events that stepping skips do not change the protocol state`(_ cluster: String) throws {
     var housekeepingSteps = 0
     try checkRandomRun(cluster, on: "") { driver, context in
       var history = driver.model.history

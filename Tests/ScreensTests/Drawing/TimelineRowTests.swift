@@ -32,7 +32,7 @@ import Testing
     }
   }
 
-  @Test func `a long name, a long seed and many steps leave room for the bar`() throws {
+  @Test func `the timeline bar still fits beside a long branch name, seed and step count`() throws {
     var history = History(Configuration(seed: .max, scheme: .ideal))
     try history.perform(.load(every: .milliseconds(200)))
     try history.perform(.run(.seconds(40)))
@@ -67,7 +67,7 @@ import Testing
     driver.press(.stepBack, times: 4)
     try driver.addNote("look here")
     driver.press(.character("c"))
-    // A fork and a note after step 5, a fault at step 6.
+    // The history has a note and a branch point after step 5, and a crash at step 6.
     driver.press(.home, .home)
     let row = driver.timeline(60, 18)
     #expect(row.contains("\"") && !row.contains("┬"), "\(row)")
@@ -104,7 +104,7 @@ import Testing
   }
 
   @Test
-  func `only a drag that starts on the bar scrubs, even if a mouse release was missed`() throws {
+  func `a drag changes the step only if it starts on the timeline bar`() throws {
     var driver = try GoldenState.changed.driver()
     driver.resize(80, 24)
     driver.press(.end)
@@ -132,7 +132,7 @@ import Testing
   }
 
   @Test(arguments: [(60, 18), (160, 45)])
-  func `< and > move by one timeline cell, at least one step, and reach both ends`(
+  func `the < and > keys move along the timeline bar until they reach its ends`(
     _ columns: Int, _ rows: Int
   ) throws {
     for isLongRun in [false, true] {

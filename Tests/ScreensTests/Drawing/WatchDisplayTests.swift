@@ -4,7 +4,7 @@ import Screens
 import Simulation
 import Testing
 
-@Suite struct `Watched values, the values and invariants windows, and the Home key` {
+@Suite struct `Watched values, invariants and jumping through the history` {
   @Test func `each tab shows a watched value and the time of its last change`() throws {
     var driver = try GoldenState.changed.driver()
     driver.command("watch R1 view")
@@ -25,7 +25,7 @@ import Testing
     #expect(!driver.shows("0 since 0.00"))
   }
 
-  @Test func `at most four values can be watched, and a short screen counts the hidden ones`()
+  @Test func `at most four values can be watched`()
     throws
   {
     var driver = try ScreenDriver()
@@ -73,8 +73,8 @@ import Testing
     let text = driver.render(100, 40).text
     for invariant in driver.model.world.invariants { #expect(text.contains("\(invariant.name) ")) }
     #expect(!text.contains("violated at"))
-    // In this demo a request executes as soon as it is prepared, and a later view assigns its
-    // sequence number differently.
+    // In this demo a request executes as soon as it is prepared. A later view then gives the same
+    // sequence number to a different request.
     var forked = try ScreenDriver(lesson: Demo.lesson("rules/committed"))
     forked.press(.character(" "), times: 9)
     let violationStep = try #require(
@@ -104,7 +104,8 @@ import Testing
     #expect(driver.model.history.step == 0)
     driver.press(.home)
     #expect(driver.shows("already at the first step"))
-    // On a branch that forks before the opening step, Home goes straight to step 0.
+    // On a branch that forks before the step at which the session opened, Home goes straight to
+    // step 0.
     driver.command("crash R2")
     driver.press(.step, times: 3)
     driver.press(.home)

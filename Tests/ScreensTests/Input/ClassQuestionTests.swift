@@ -5,7 +5,8 @@ import Testing
 
 @testable import Screens
 
-/// Each question is answered from a fresh start at 80x24, by keys alone.
+/// Each question is answered in a new session on an 80x24 screen, with key presses and no typed
+/// commands.
 @Suite struct `Questions that students ask in a lecture` {
   struct Question: CustomTestStringConvertible {
     let testDescription: String
@@ -108,7 +109,7 @@ import Testing
     }
   }
 
-  @Test func `only one replica has executed when the primary dies`() throws {
+  @Test func `key presses can crash the primary when only one replica has executed`() throws {
     var driver = try ScreenDriver("")
     driver.keys("1 b c o m m enter enter } 0 c")
     #expect(driver.model.world.replicas.map(\.lastExecuted.number) == [0, 1, 0, 0])

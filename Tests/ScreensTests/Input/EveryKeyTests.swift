@@ -39,7 +39,8 @@ import Testing
         tabDriver.press(.character(tab.letter))
         #expect(tabDriver.model.tab == tab)
       }
-      // A search is the same on every tab, so it runs to its end on only one of them.
+      // Keys that start a long search behave the same on every tab, so the search runs to
+      // completion only on the Cluster tab.
       tabDriver.model.pending.runsWorkInSlices = tab != .cluster
       let before = tabDriver.render(120, 40)
       for entry in KeyTable.table {

@@ -6,7 +6,7 @@ import Testing
 
 @testable import Screens
 
-@Suite struct `The keys that crash, delay and equivocate` {
+@Suite struct `The keyboard shortcuts that inject crashes, delays and equivocation` {
   @Test func `five steps after the equivocate key, two requests share a sequence number`() throws {
     var driver = try ScreenDriver("")
     driver.type("e")
@@ -84,7 +84,7 @@ import Testing
   }
 
   @Test(arguments: ["", "N", "D"])
-  func `an equivocating primary shows its own phase too`(_ tab: String) throws {
+  func `the screen shows the phase that an equivocating primary has reached in its own log`(_ tab: String) throws {
     var driver = try ScreenDriver("")
     driver.type(tab + "e")
     driver.press(.right, times: 14)
@@ -100,7 +100,7 @@ import Testing
     #expect(driver.shows("R0 receives COMMIT") && driver.shows("from R1 and steps down."))
   }
 
-  @Test func `skipping routine events stops at a note, at a breakpoint and at a limit`() throws {
+  @Test func `stepping over routine events stops at a note, a breakpoint or the skip limit`() throws {
     var driver = try ScreenDriver("", "crash R0", "step 13", "note \"here\"", "goto 7")
     driver.press(.right)
     #expect(driver.model.history.step == 15)
@@ -157,7 +157,7 @@ import Testing
     ("misbehave R1 forge-sender R2", "in the name of R2"),
     ("misbehave R1 lie-to-clients", "sends REPLY \"LIE\" to alice"),
   ])
-  func `the commentary describes what a Byzantine replica actually sent`(
+  func `the event description shows what a Byzantine replica actually sent`(
     _ command: String, _ words: String
   ) throws {
     var driver = try ScreenDriver("", command)

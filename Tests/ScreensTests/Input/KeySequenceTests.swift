@@ -18,7 +18,7 @@ import Testing
     #expect(driver.shows("already at the first step"))
   }
 
-  @Test func `a request goes through its phases in a few presses, and back again`() throws {
+  @Test func `the ] and [ keys move forward and back through the phases of a request`() throws {
     var driver = try ScreenDriver()
     var screens: [String] = []
     while driver.model.world.clients[0].accepted == nil {
@@ -61,7 +61,7 @@ import Testing
   }
 
   @Test
-  func `repeating a past command reuses its branch, and a run reports its breakpoint`() throws {
+  func `repeating a command at a past step reuses the existing branch`() throws {
     var driver = try ScreenDriver()
     driver.press(.step, times: 8)
     driver.press(.stepBack, times: 4)
@@ -171,8 +171,8 @@ import Testing
     driver.press(.character(" "))
     #expect(driver.shows("3/3 Done."))
 
-    // A new branch has passed only the stops before its fork; the lesson continues on its original
-    // branch.
+    // On a new branch, the screen shows the last lesson pause before the fork. Space resumes the
+    // lesson on its original branch.
     driver.press(.backspace)
     driver.press(.left)
     driver.press(.character("c"))
@@ -183,7 +183,7 @@ import Testing
     #expect(driver.shows("2/3 The primary proposes it.") && driver.model.history.branch == 0)
   }
 
-  @Test func `a lesson continues on a new branch if the user stepped past its stop`() throws {
+  @Test func `a lesson continues on a new branch if the user stepped ahead during a pause`() throws {
     let scenario = try Scenario(
       parsing: """
         say "One."
@@ -201,7 +201,8 @@ import Testing
       driver.text.containsWords(
         "the lesson continues on branch request-bob; your changes are on main (press o to switch)"))
     #expect(driver.shows("2/2 Two. Three.") && driver.model.history.branches.count == 2)
-    // If two stops are at the same step, the lesson shows the one that was navigated to.
+    // If the lesson pauses twice at the same step, the screen shows the text of the pause that the
+    // user moved to.
     driver.press(.backspace)
     #expect(driver.shows("1/2 One.") && driver.model.history.step == 1)
     driver.press(.character(" "))

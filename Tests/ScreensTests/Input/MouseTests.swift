@@ -29,7 +29,7 @@ import Testing
     #expect(driver.model.cursor.focus == .messages)
   }
 
-  @Test func `clicking a hint in the footer acts as its key`() throws {
+  @Test func `clicking a key hint in the footer has the same effect as pressing the key`() throws {
     var driver = try ScreenDriver()
     driver.resize(100, 24)
     let step = driver.model.history.step

@@ -4,7 +4,7 @@ import Screens
 import Simulation
 import Testing
 
-@Suite struct `Windows that scroll stop at their end` {
+@Suite struct `Scrolling stops at the end of a window` {
   @Test(arguments: PictureTests.sizes)
   func `after scrolling past the end of a window, one Up press scrolls back`(
     _ columns: Int, _ rows: Int
@@ -15,7 +15,8 @@ import Testing
       driver.resize(columns, rows)
       driver.type(openingKey)
       let top = driver.render(columns, rows).text
-      // In the state window, Page Down advances the simulation instead of scrolling.
+      // In the replica state window (key `k`), Page Down advances the simulation instead of
+      // scrolling.
       if openingKey == "?" { driver.press(.pageDown, times: 70) }
       driver.press(.down, times: 100)
       let end = driver.render(columns, rows).text

@@ -7,8 +7,8 @@ import Testing
 
 @testable import Screens
 
-@Suite struct `Typing searches a list` {
-  @Test func `names rank before descriptions, and only the beginnings of words match`() {
+@Suite struct `Filtering a list by typing` {
+  @Test func `a search matches word prefixes and ranks name matches above description matches`() {
     let items = [
       ("censor", "ignores a client"), ("wrong", "it lies"), ("to-lie", ""), ("lie-to-clients", ""),
     ]
@@ -21,7 +21,7 @@ import Testing
   }
 
   @Test(arguments: ["b", "?", "R", "S"])
-  func `letters typed in a list only search, and an empty result is explained`(_ key: String) throws
+  func `letters typed in a list go to the search instead of acting as shortcuts`(_ key: String) throws
   {
     var driver = try ScreenDriver("")
     driver.keys(key)
@@ -36,7 +36,7 @@ import Testing
   }
 
   @Test
-  func `the fault menu finds by name and by description, and digits still choose the replica`()
+  func `a search in the fault menu matches fault names and descriptions`()
     throws
   {
     var driver = try ScreenDriver("")
@@ -57,7 +57,7 @@ import Testing
       ])
   }
 
-  @Test func `the help finds keys and symbols`() throws {
+  @Test func `a search in the help window finds keyboard shortcuts and notation`() throws {
     var driver = try ScreenDriver("")
     driver.type("?resent")
     driver.expect("Ctrl-X")
@@ -67,7 +67,7 @@ import Testing
     driver.expect("h H")
   }
 
-  @Test func `the Rules tab switches the rule that was found, and keeps it selected`() throws {
+  @Test func `Enter toggles the rule found by a search on the Rules tab`() throws {
     var driver = try ScreenDriver("")
     driver.type("Rjoin")
     driver.keys("enter esc")
@@ -77,7 +77,7 @@ import Testing
         && driver.model.tab == .rules)
   }
 
-  @Test func `the Start tab finds lessons by their questions, and settings`() throws {
+  @Test func `a search on the Start tab finds lessons and cluster settings`() throws {
     var driver = try ScreenDriver("")
     driver.model.library.demos = [
       DemoFile(name: "1-normal-case", path: "one", title: "One request", stops: 3, kind: .lesson),
@@ -101,7 +101,7 @@ import Testing
     #expect(output.dropFirst(2).first?.hasPrefix("join ") == true && output.count < 20, "\(output)")
   }
 
-  @Test func `a message kind reaches exactly the chosen replicas, also copies in flight`() throws {
+  @Test func `the fault menu can restrict COMMITs to chosen recipients, even COMMITs in flight`() throws {
     var driver = try ScreenDriver("", "run until R2 prepared 1")
     driver.keys("1 b c o m m enter 3")
     driver.expect(

@@ -5,7 +5,7 @@ import Testing
 
 @testable import Screens
 
-@Suite struct `The wheel scrolls what is under the pointer, whatever has the focus` {
+@Suite struct `The mouse wheel scrolls the area under the pointer, regardless of focus` {
   private func driver(_ columns: Int, _ rows: Int) throws -> ScreenDriver {
     var driver = try GoldenState.changed.driver()
     driver.resize(columns, rows)
@@ -60,7 +60,7 @@ import Testing
   }
 
   @Test
-  func `a click in a scrolled log opens the visible line, and stepping resets the scroll`() throws {
+  func `a click in a scrolled log opens the message on the clicked line`() throws {
     var driver = try driver(100, 28)
     let (region, _) = try log(driver, 2)
     for _ in 0..<3 { driver.wheel(.wheelUp, region.origin) }
@@ -80,7 +80,7 @@ import Testing
   }
 
   @Test
-  func `the wheel scrolls a zoomed log and moves the selection in a zoomed message list`() throws {
+  func `the mouse wheel works in a log or message list that is zoomed to fill the tab`() throws {
     for (columns, rows) in [(80, 24), (160, 45)] {
       var driver = try driver(columns, rows)
       driver.press(.character("1"), .character("z"))
@@ -99,7 +99,7 @@ import Testing
   }
 
   @Test
-  func `the wheel selects in the message list, and shows a hint over the diagrams`() throws {
+  func `the mouse wheel moves the selection only when it is over the message list`() throws {
     var driver = try GoldenState.request.driver()
     driver.resize(160, 45)
     let scene = Scene(driver.model)
@@ -115,7 +115,8 @@ import Testing
     #expect(
       driver.model.cursor.message == selectedMessage
         && driver.model.notice?.text.contains("Ladder") == true)
-    // The lines about the next and the awaited event do not scroll.
+    // The wheel does nothing over the status lines that describe the next event and what the
+    // cluster is waiting for.
     driver.wheel(.wheelDown, bodyLayout.next.origin)
     #expect(driver.model.cursor.message == selectedMessage && driver.model.notice == nil)
     let step = driver.model.history.step

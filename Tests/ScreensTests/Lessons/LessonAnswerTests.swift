@@ -63,7 +63,7 @@ import Testing
     #expect(try question.guess(parsing: "{}", in: Vocabulary()) == .value(.proposals([])))
   }
 
-  @Test func `Space runs and pauses in an exercise`() throws {
+  @Test func `the Space key starts and pauses playback in an exercise`() throws {
     var driver = try driver(#"task "Wait.";goal alice/1 accepted;solution run 1s"#)
     driver.type("  ")
     #expect(!driver.model.isRunning)

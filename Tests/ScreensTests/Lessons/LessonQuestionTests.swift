@@ -89,7 +89,7 @@ import Testing
     #expect(driver.shows("These.") && driver.shows("✓ Answer: R1 R2 R3"))
   }
 
-  @Test func `the hands command shows a show of hands as one bar per choice`() throws {
+  @Test func `the hands command draws the audience's votes as one bar per choice`() throws {
     var driver = try driver()
     driver.press(.character(" "))
     driver.command("hands 12 3 5")
@@ -100,7 +100,7 @@ import Testing
     #expect(driver.shows("the question has only 3 choices"))
   }
 
-  @Test func `free play offers hints, and the lesson then continues on a separate branch`() throws {
+  @Test func `after the user experiments freely, a lesson continues on a separate branch`() throws {
     var driver = try driver()
     driver.press(.character(" "), times: 5)
     #expect(driver.shows("Crash somebody.") && driver.shows("· Goal: R2 crashed or R3 crashed"))
@@ -119,7 +119,7 @@ import Testing
   }
 
   @Test(arguments: 0...4)
-  func `a lesson reaches the same end state whatever the user does at a stop`(stop: Int) throws {
+  func `a lesson reaches the same end state whatever the user does during a pause`(stop: Int) throws {
     var (undisturbed, disturbed) = (try driver(), try driver())
     for stopIndex in 0..<6 {
       if stopIndex == stop { for key in "c3cn" { disturbed.press(.character(key)) } }
@@ -141,7 +141,7 @@ import Testing
     #expect(driver.shows("3/6 Who will have sent a PREPARE?"))
   }
 
-  @Test func `playback runs to the lesson's next stop and pauses there`() throws {
+  @Test func `playback runs until the lesson's next pause`() throws {
     var driver = try driver()
     driver.press(.character("."))
     #expect(driver.model.isRunning && driver.model.history.step == 0)
@@ -171,7 +171,7 @@ import Testing
     #expect(driver.shows("1/6"))
   }
 
-  @Test func `the p key lists the lesson's stops and jumps to the selected one`() throws {
+  @Test func `the p key lists the pauses in a lesson and jumps to the selected one`() throws {
     var driver = try driver()
     driver.press(.character("p"))
     #expect(driver.shows("How many PREPAREs does R1 still need?"))
@@ -230,7 +230,7 @@ import Testing
     #expect(try #require(first) < 14, "the list of messages in flight stands below")
   }
 
-  @Test func `playback can be started and paused during free play`() throws {
+  @Test func `playback can be started and paused while a lesson lets the user experiment`() throws {
     var driver = try driver()
     driver.press(.character(" "), times: 5)
     #expect(driver.shows("5/6 Crash somebody."))
@@ -319,7 +319,7 @@ import Testing
     return driver
   }
 
-  @Test func `solving an exercise shows the shortest solution, is recorded and offers the next`()
+  @Test func `solving an exercise records the result and shows the shortest known solution`()
     throws
   {
     var driver = try driver()
@@ -338,7 +338,7 @@ import Testing
   }
 
   @Test(arguments: ["in pbft rule quorum off", "disable quorum"])
-  func `an exercise rejects a forbidden command even when wrapped or aliased`(line: String) throws {
+  func `an exercise rejects a forbidden command written with an alias or an "in" prefix`(line: String) throws {
     var driver = try driver()
     driver.press(.character(" "))
     driver.command(line)
@@ -359,7 +359,7 @@ import Testing
   }
 
   @Test(arguments: [("task", false), ("free", true)])
-  func `the status line suggests a command in free play, but not in an exercise`(
+  func `the status line suggests a fix while the user experiments, but not in an exercise`(
     keyword: String, suggests: Bool
   ) throws {
     let source = """

@@ -77,7 +77,7 @@ import Testing
     }
   }
 
-  @Test func `during a lesson there is no tour`() throws {
+  @Test func `the tour cannot be started during a lesson`() throws {
     let scenario = try Scenario(parsing: "title \"A page\"\nrequest alice append x a\nstop\n")
     var driver = try ScreenDriver(lesson: Lesson(scenario))
     driver.press(.function(2))

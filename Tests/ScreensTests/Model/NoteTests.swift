@@ -5,7 +5,7 @@ import PBFT
 import Simulation
 import Testing
 
-@Suite struct `Notes on steps, and lesson stops after history changes` {
+@Suite struct `User notes, breakpoints and lesson progress in the history` {
   @Test func `a note is shown only at its own step, at every screen size`() throws {
     var driver = try ScreenDriver()
     driver.press(.step, times: 5)
@@ -62,7 +62,7 @@ import Testing
     }
   }
 
-  @Test func `a violation is shown before a note`() throws {
+  @Test func `an invariant violation is shown above the user's note`() throws {
     var driver = try ScreenDriver()
     driver.command("rule committed off")
     driver.command("rule prepared off")
@@ -155,7 +155,7 @@ import Testing
     """
 
   @Test(arguments: 0...3)
-  func `a lesson restored with its reached stops continues like the original`(_ count: Int) throws {
+  func `a lesson restored from its recorded progress continues like the original`(_ count: Int) throws {
     let scenario = try Scenario(parsing: Self.lessonSource)
     var first = try ScreenDriver(lesson: Lesson(scenario))
     for _ in 0..<count { first.press(.character(" ")) }
@@ -178,7 +178,7 @@ import Testing
   }
 
   @Test
-  func `a lesson stop survives deleting another branch; deleting its own is reported`()
+  func `a lesson can return to a pause until the branch with that pause is deleted`()
     throws
   {
     var history = History(Configuration(scheme: .ideal))
@@ -226,7 +226,7 @@ import Testing
   }
 
   @Test
-  func `a lesson pauses at the user's breakpoint, then continues to its stop`()
+  func `a lesson halts at the user's breakpoint, then continues to its own next pause`()
     throws
   {
     var withoutBreakpoint = try ScreenDriver(
@@ -248,12 +248,12 @@ import Testing
     #expect(driver.model.history.breakpoints.count == 1 && driver.model.history.branches.count == 1)
   }
 
-  @Test func `a lesson stop on a deleted branch is reported without trapping`() throws {
+  @Test func `a lesson pause on a deleted branch is reported without crashing`() throws {
     let scenario = try Scenario(parsing: Self.lessonSource)
     var driver = try ScreenDriver(lesson: Lesson(scenario))
     driver.press(.character(" "), .character(" "))
     let history = driver.model.history
-    // The reached stops refer to a branch that does not exist.
+    // The lesson's recorded pauses refer to a branch that does not exist.
     let moments = [1, 2].map { Simulation.Moment(branch: 7, step: history.end + $0) }
     driver.model = Model(history: history, lesson: Lesson(scenario, reachedStops: moments))
     driver.press(.home, .character(" "))

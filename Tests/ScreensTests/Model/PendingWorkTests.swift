@@ -117,7 +117,7 @@ import Testing
     }
   }
 
-  @Test func `a lesson's run to its next stop can be interrupted and started again`() throws {
+  @Test func `advancing a lesson can be interrupted and started again`() throws {
     let source = """
       load 200ms
       run 5s
@@ -152,7 +152,7 @@ import Testing
       driver.model.lesson?.reachedStops.count == 2 && driver.model.history.branches.count == 1)
   }
 
-  @Test func `interrupting a lesson's run to its next stop restores the breakpoints`() throws {
+  @Test func `interrupting a lesson while it advances restores the earlier breakpoints`() throws {
     let source =
       "load 200ms\nbreak R1 crashed\nstop \"one\"\nbreak off\nbreak R2 crashed\nrun 90s\nstop \"two\""
     var driver = try driver(lesson: Lesson(Scenario(parsing: source)))
@@ -173,7 +173,7 @@ import Testing
     #expect(driver.model.history.breakpoints.map(\.text).sorted() == ["R2 crashed", "R3 crashed"])
   }
 
-  @Test func `a lesson that deletes a branch keeps its stops on the other branches`() throws {
+  @Test func `a lesson that deletes a branch keeps its recorded pauses on the other branches`() throws {
     let source = """
       request alice append x a
       step 3

@@ -5,7 +5,7 @@ import Simulation
 import Testing
 
 /// The output of plain (line-by-line) mode must agree with the replicas' state.
-@Suite struct `Queries in plain mode` {
+@Suite struct `Queries in the line-based --plain mode` {
   private func makeSession(_ demo: String, stops: Int) throws -> `Plain mode`.Conversation {
     var session = `Plain mode`.Conversation(
       try ScreenDriver(lesson: `Plain mode`.lesson(demo)))
@@ -104,7 +104,7 @@ import Testing
       ])
   }
 
-  @Test func `plain mode prints an up-to-date View change tab after a long history`() throws {
+  @Test func `the printed View change tab shows the latest view after many view changes`() throws {
     var session = try makeSession("rules/back-off.pbft", stops: 2)
     let view = try #require(session.driver.model.world.replicas.map(\.view.number).max())
     #expect(view >= 20)
@@ -115,7 +115,7 @@ import Testing
     #expect(tabRows.contains { $0.contains("NEW-VIEW (O)") })
   }
 
-  @Test func `the state command reports the message cost of recent requests`() throws {
+  @Test func `the state command reports how many messages each recent request needed`() throws {
     var session = try makeSession("1-normal-case.pbft", stops: 20)
     let output = session.enter("state R1").output
     #expect(

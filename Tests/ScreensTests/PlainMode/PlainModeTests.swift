@@ -8,9 +8,10 @@ import Screens
 import Simulation
 import Testing
 
-/// Tests plain (linear) mode, which reads one command per line and prints lines of text.
+/// Tests the `--plain` mode, which reads one command per line and prints lines of text.
 @Suite struct `Plain mode` {
-  /// A plain-mode session that records a transcript: each input line after `> `, then its output.
+  /// A session in the line-based `--plain` mode that records a transcript: each input line after `>
+  /// `, then its output.
   struct Conversation {
     var driver: ScreenDriver
     private(set) var lines: [String] = []
@@ -73,7 +74,7 @@ import Testing
     try expectTranscript(session.lines, "linear-mistakes")
   }
 
-  @Test func `every command listed in the plain-mode help is accepted`() throws {
+  @Test func `every command listed in the help of the --plain mode is accepted`() throws {
     var session = Conversation(try ScreenDriver())
     try expectTranscript(session.enter("help").output, "linear-help")
     let helpLines = session.enter("help").output.dropFirst().prefix { $0.hasPrefix("  ") }
@@ -89,7 +90,7 @@ import Testing
 
   // MARK: Agreement with the full-screen interface
 
-  @Test func `full output prints every event of every step once, in order`() throws {
+  @Test func `after the "full" command, every event is printed once, in order`() throws {
     var session = Conversation(try ScreenDriver(lesson: Self.lesson("2-primary-crash.pbft")))
     var output: [String] = []
     session.enter("full")
@@ -100,13 +101,13 @@ import Testing
     let formatter = EventFormatter(digests: history.world.requestLabels)
     var expectedLines: [String] = []
     history.visit(1...history.step) { expectedLines += $0.map(formatter.plain) }
-    // Digests receive their request labels during the run, so only the columns before them are
-    // compared.
+    // The letters (A, B, …) that label requests are assigned during the run, so only the columns
+    // before those letters are compared.
     #expect(output.map { $0.prefix(40) } == expectedLines.map { $0.prefix(40) })
     #expect(output.count > 100)
   }
 
-  @Test func `plain mode prints one line per step unless full output is on`() throws {
+  @Test func `--plain mode prints one line per step unless full output is on`() throws {
     var session = Conversation(try ScreenDriver())
     let output = session.enter("step 12").output
     #expect(output.count == 12)
@@ -119,7 +120,7 @@ import Testing
   }
 
   @Test(arguments: ["2-primary-crash.pbft", "4-equivocation.pbft", "5-what-if.pbft"])
-  func `scenario commands reach the same state in plain mode as at the prompt`(demo: String) throws
+  func `commands reach the same state in --plain mode as in the full-screen interface`(demo: String) throws
   {
     let lesson = try Self.lesson(demo)
     var driver = try ScreenDriver(lesson: lesson)
@@ -178,7 +179,7 @@ import Testing
 
   // MARK: Advice suits plain mode
 
-  @Test func `plain-mode help never tells the user to press a key`() throws {
+  @Test func `the help in --plain mode never tells the user to press a key`() throws {
     var session = Conversation(try ScreenDriver())
     for command in KeyTable.table.compactMap(\.command) {
       let word = String(command.prefix { $0 != " " })
@@ -187,13 +188,13 @@ import Testing
     }
   }
 
-  @Test func `a lesson stop on a deleted branch suggests "open again", which reopens the lesson`()
+  @Test func `a lesson whose branch was deleted suggests the "open again" command`()
     throws
   {
     var session = Conversation(try ScreenDriver(lesson: Self.lesson("2-primary-crash.pbft")))
     session.driver.model.openFile = "2-primary-crash"
-    // After manual commands past the first stop, the lesson continues on a new branch, which can be
-    // deleted.
+    // The user enters commands during the lesson's first pause, so the lesson continues on a new
+    // branch, which can be deleted.
     for line in ["", "crash R2", "step", ""] { session.enter(line) }
     let branch = try #require(session.driver.model.history.branches.last?.name)
     for line in ["goto 0 of main", "forget \(branch)", ""] { session.enter(line) }
@@ -202,7 +203,7 @@ import Testing
     #expect(session.enter("open again").response == .open("2-primary-crash"))
   }
 
-  @Test func `plain mode stays on when another scenario is opened`() throws {
+  @Test func `--plain mode stays on when another scenario is opened`() throws {
     var session = Conversation(try ScreenDriver())
     session.enter("where")
     session.driver.model.open(History(Configuration(scheme: .ideal)), nil)
@@ -211,7 +212,7 @@ import Testing
 
   // MARK: Output is plain text
 
-  @Test func `plain mode never prints an escape code or a control character`() throws {
+  @Test func `--plain mode never prints an escape code or a control character`() throws {
     var session = Conversation(try ScreenDriver())
     let hostile = "\u{1b}[31m\u{7}\u{9b}2J\r\t\u{0}\u{7f}"
     for line in [

@@ -6,8 +6,9 @@ import Testing
 @testable import Screens
 
 @Suite struct `The selection and its actions` {
-  /// Returns a driver in which three copies of the NEW-VIEW are in flight, with the one to R2
-  /// selected.
+  /// Returns a driver in which a NEW-VIEW is in flight to three replicas.
+  ///
+  /// The message to R2 is selected.
   private func newView(_ settings: String = "") throws -> ScreenDriver {
     var driver = try ScreenDriver(settings)
     driver.keys("c V ) down")
@@ -65,7 +66,7 @@ import Testing
     driver.expect("3 NEW-VIEWs to R0, R2 and R3 are lost", "[lost ⊘]")
   }
 
-  @Test func `the mouse alone selects a delivery, opens its actions and applies one`() throws {
+  @Test func `mouse clicks can select a held message, open its menu and deliver it`() throws {
     var driver = try ScreenDriver("", "crash R0", "run until R1 view 1", "hold NEW-VIEW R1>R3")
     try driver.click(on: "View change")
     let result = try #require(
@@ -85,7 +86,7 @@ import Testing
     #expect(driver.commands.suffix(2) == ["cut NEW-VIEW *>* v1", "drop each NEW-VIEW R1>* v1"])
   }
 
-  @Test func `dropped copies are resent, unless resent ones are stopped too`() throws {
+  @Test func `a NEW-VIEW dropped with X is resent, but Ctrl-X also blocks retransmissions`() throws {
     for (key, view) in [("X", 1), ("^x", 2)] {
       var driver = try newView()
       driver.keys(key)
@@ -94,7 +95,7 @@ import Testing
     }
   }
 
-  @Test func `the W key holds or releases all copies of a message, and G delivers them`() throws {
+  @Test func `the W and G keys hold and deliver a multicast for all its recipients`() throws {
     var driver = try newView()
     driver.keys("W")
     #expect(
@@ -107,7 +108,7 @@ import Testing
     driver.expect("4 check and enter ✓", "R1, R2 and R3 entered view 1")
   }
 
-  @Test func `a command that affects only one of several copies of a message reports that`() throws
+  @Test func `a command that affects only one recipient of a multicast says so`() throws
   {
     var driver = try newView()
     driver.command("drop NEW-VIEW")
@@ -129,7 +130,7 @@ import Testing
     #expect(driver.model.tab == .cluster && driver.model.selection == .replica(ReplicaID(2)))
   }
 
-  @Test func `a selected message is visible in big mode too`() throws {
+  @Test func `a selected message stays visible after the + key enlarges the display`() throws {
     var driver = try ScreenDriver("")
     driver.keys("+ down")
     driver.expect("#1 alice►R0 REQUEST")

@@ -7,7 +7,7 @@ import Testing
 
 @testable import Screens
 
-@Suite struct `Keys act on what is highlighted, in random runs` {
+@Suite struct `Keyboard shortcuts act on the highlighted item in random runs` {
   private static let actionKeys: [Key] = "crdeuf&gxwGXW".map(Key.character) + [.control("x")]
 
   @Test(arguments: ["", "auth=macs", "n=7 spare=1", "protocol=vr", "protocol=paxos"])
@@ -44,7 +44,9 @@ import Testing
     }
   }
 
-  /// A run that ends during a view change if its seed is even, and otherwise during a request.
+  /// Returns a driver after random key presses.
+  ///
+  /// The run ends during a view change if the seed is even, and otherwise during a request.
   private func randomRun(_ settings: String, _ seed: UInt64) throws -> ScreenDriver {
     var random = SplitMix64(seed)
     var driver = try ScreenDriver("seed=\(seed) " + settings)
@@ -56,7 +58,8 @@ import Testing
     return driver
   }
 
-  /// One driver for each item that keys or clicks can select.
+  /// Returns one driver for each item that key presses or clicks can select, with that item
+  /// selected.
   private func selections(from start: ScreenDriver) -> [ScreenDriver] {
     var found: [SelectedItem: ScreenDriver] = [start.model.selection: start]
     var order = [start.model.selection]

@@ -4,9 +4,9 @@ import Screens
 extension CellBuffer {
   var isASCII: Bool { text.unicodeScalars.allSatisfy(\.isASCII) }
 
-  /// A letter for the style of each cell, in order of appearance, and then a legend of the letters.
+  /// A text grid with one letter per cell for the cell's style, followed by a legend.
   ///
-  /// Plain cells are blank.
+  /// Letters are assigned in the order in which the styles first appear. Unstyled cells are blank.
   var styleMap: String {
     let alphabet = Array("abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ".unicodeScalars)
     let emphases: [(Emphasis, String)] = [

@@ -44,9 +44,9 @@ extension CellBuffer {
     return Region(x: 0, y: 1, columns: size.columns, rows: end).columns(count)
   }
 
-  /// Returns the log lines of a replica's card that are marked as new.
+  /// Returns the log lines in a replica's pane that are highlighted as new.
   ///
-  /// Rejections are left out, because they are always highlighted.
+  /// Lines about rejected messages are left out, because they are always highlighted.
   func newLogLines(in card: Region) -> [String] {
     let inside = card.inset(by: 1)
     return lines(of: inside).enumerated().drop { !$0.element.hasPrefix(" log ") }.filter {

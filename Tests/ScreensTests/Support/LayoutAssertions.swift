@@ -20,7 +20,8 @@ func expectValidLayout(
   expectDisjoint(screenParts, size, name, sourceLocation: sourceLocation)
   for part in screenParts { expectInside(part, size, name, sourceLocation: sourceLocation) }
   let footer = screen.lines(of: Region(x: 0, y: size.rows - 1, columns: size.columns, rows: 1))[0]
-  // While letters go to a search filter, the footer offers no letter as a key.
+  // While a search is active, typed letters go to the search, so the footer shows no letter
+  // shortcuts.
   let isSearching = model.activeFilter != nil
   #expect(
     footer.contains("? help") && footer.contains(isSearching ? " quit" : "q quit"), "\(name)",

@@ -8,7 +8,7 @@ import Simulation
 extension Model {
   func shown<Kind: Window>(_ kind: Kind.Type) -> Kind? { window as? Kind }
 
-  /// The whole state of the open window, for comparison with an earlier one.
+  /// A textual dump of the open window, which tests compare to detect a change.
   var windowState: String { String(describing: overlay) }
 
   var ladder: LadderRows { tabs[LadderTab.self].rows }
@@ -32,6 +32,6 @@ extension Model {
     return tab.viewChangeLines(for: words, in: Scene(plainModel))
   }
 
-  /// The selected message copies that are still in flight.
+  /// The selected messages that are still in flight, one envelope per recipient.
   var selectedEnvelopes: [Envelope] { envelopes(of: selection) }
 }

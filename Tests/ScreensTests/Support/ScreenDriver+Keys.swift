@@ -22,7 +22,8 @@ extension ScreenDriver {
 
   /// A copy of the driver that draws in ASCII.
   ///
-  /// On some tabs the `i` key would start a search, so it is pressed on the Cluster tab.
+  /// The `i` key turns ASCII on. It is pressed on the Cluster tab, because on some other tabs it
+  /// would start a search.
   var inASCII: ScreenDriver {
     var driver = self
     driver.model.cursor.tab = .cluster
@@ -49,7 +50,8 @@ extension ScreenDriver {
     }
   }
 
-  /// The commands on the present branch up to the present step, after the first request.
+  /// The text of each command recorded on the current branch up to the current step, without the
+  /// initial client request.
   var commands: [String] {
     model.history.recordedCommands(upTo: model.history.step).dropFirst().map(\.command.text)
   }

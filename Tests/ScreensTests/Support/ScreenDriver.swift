@@ -149,7 +149,7 @@ extension ScreenDriver {
 }
 
 extension LadderDrawing {
-  /// The sequence diagram of the whole run, built as a single chunk.
+  /// The sequence diagram of the run up to the current step, built in one piece.
   var wholeLadder: SequenceDiagram {
     var chunk = SequenceDiagramChunk(from: 1)
     history.visit(1...world.step) { chunk.append($0) }

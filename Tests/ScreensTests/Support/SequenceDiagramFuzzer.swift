@@ -4,8 +4,10 @@ import Simulation
 
 @testable import Screens
 
-/// A simulation with many random faults, and a brute-force reference for what happened to every
-/// message in it.
+/// Runs a simulation with many random faults.
+///
+/// It also computes each message's outcome by scanning the trace, as a reference for the sequence
+/// diagram.
 struct SequenceDiagramFuzzer {
   var history: History
   private var source: SplitMix64
@@ -53,7 +55,7 @@ struct SequenceDiagramFuzzer {
     if let command { _ = try? history.perform(command) }
   }
 
-  /// The outcome of one message copy, found by scanning the whole trace.
+  /// The outcome of one message at one recipient, found by scanning the whole trace.
   struct ExpectedDelivery: Equatable, CustomStringConvertible {
     let from: Principal
     let to: Principal
@@ -61,7 +63,7 @@ struct SequenceDiagramFuzzer {
     var status: DeliveryStatus.Category
     var time: Instant?
     var isOvertaken = false
-    /// The ID of the copy that this one duplicates, if any.
+    /// The ID of the original message if this message is a duplicate; otherwise `nil`.
     var originalID: Int?
     /// Whether the recipient has stored the message for a view that it has not entered yet.
     var isKeptForLaterView = false
@@ -69,7 +71,8 @@ struct SequenceDiagramFuzzer {
     var description: String { "\(from)>\(to) \(message.kind.rawValue) \(status) \(isOvertaken)" }
   }
 
-  /// Scans the trace up to the current step and returns the outcome of every message copy, by ID.
+  /// Scans the trace up to the current step and returns the outcome of every message, keyed by
+  /// message ID.
   static func expectedDeliveries(of history: History) -> [Int: ExpectedDelivery] {
     var expectedDeliveries: [Int: ExpectedDelivery] = [:]
     var arrivals: [(id: Int, from: Principal, to: Principal)] = []
@@ -100,7 +103,8 @@ struct SequenceDiagramFuzzer {
         expectedDeliveries[id]?.status = loss == .withheld ? .withheld : .lost
         expectedDeliveries[id]?.time = traceEvent.time
       case .observed(.replica(let replica), .judgedLater(let message, let result)):
-        // The deferred verdict applies to every stored copy of the message.
+        // The replica has processed a message that it stored for a later view. The result applies
+        // to every stored duplicate of that message.
         for id in expectedDeliveries.keys.sorted() {
           guard let delivery = expectedDeliveries[id], delivery.isKeptForLaterView,
             delivery.to == .replica(replica),
@@ -120,8 +124,8 @@ struct SequenceDiagramFuzzer {
 }
 
 extension Model {
-  /// Returns the visible rows of the Ladder tab, each with the delivery outcomes of its message
-  /// copies.
+  /// Returns the visible rows of the Ladder tab's sequence diagram, each with its message's outcome
+  /// at every recipient.
   func visibleLadderRows(_ rows: Int) -> [(
     diagramRow: SequenceDiagramRow, outcomes: [DeliveryOutcome]
   )] {

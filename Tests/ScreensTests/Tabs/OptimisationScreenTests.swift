@@ -36,7 +36,7 @@ import Testing
     ).id
   }
 
-  @Test func `a sequence number is tentative, then rolled back, then executed`() throws {
+  @Test func `the screen shows a request as tentatively executed, rolled back and then executed`() throws {
     var driver = try ScreenDriver("tentative=on reads=fast", "cut COMMIT *>*", "run 500ms")
     driver.command("request bob get x")
     driver.command("run 200ms")
@@ -73,7 +73,7 @@ import Testing
     #expect(driver.plainOutput("R1 rolled-back 1") == ["yes: R1 rolled-back 1"])
   }
 
-  @Test func `a replica that misses the PRE-PREPARE executes via DECIDED`() throws {
+  @Test func `the screen shows that a replica executed a committed request forwarded by others`() throws {
     let driver = try ScreenDriver("auth=macs", "cut PRE-PREPARE R0>R3", "run 3s")
     #expect(driver.shows("via DECIDED") && textAfterKeys("3z", driver).contains("via DECIDED"))
     #expect(textAfterKeys("D", driver).containsWords("commit reply decided"))
@@ -105,7 +105,7 @@ import Testing
     #expect(!text.contains("signature"), "\(text)")
   }
 
-  @Test func `a MAC is valid, invalid or under an old key, and NEW-KEY is signed`() throws {
+  @Test func `the Message tab shows whether each MAC is valid, invalid or made with an old key`() throws {
     var driver = try ScreenDriver(
       "auth=macs", "misbehave R0 bad-mac to R3", "step 1", "fire R1 key-refresh")
     let ids = try (
@@ -181,7 +181,7 @@ import Testing
   @Test(arguments: [
     ("misbehave R0 bad-mac to R3,alice", "✗ A bad MAC"), ("fire R3 key-refresh", "✗ A old key"),
   ])
-  func `a rejected vote says what is wrong with its MAC`(_ fault: String, _ cell: String) throws {
+  func `the Quorums tab shows what is wrong with a rejected vote's MAC`(_ fault: String, _ cell: String) throws {
     let text = textAfterKeys(
       "3Q",
       try ScreenDriver(Self.allOptimisations, "step 1", "cut NEW-KEY R3>R0", fault, "run 300ms"))
@@ -207,7 +207,7 @@ import Testing
     #expect(text.contains(#/alice/1 \d digests/#) && text.contains("✓ dig"), "\(text)")
   }
 
-  @Test func `the ladder does not abbreviate REPLY for tentative digest replies`() throws {
+  @Test func `the Ladder tab spells out REPLY for a tentative reply that carries only a digest`() throws {
     let text = textAfterKeys(
       "L", try ScreenDriver(Self.allOptimisations, "run until alice/1 accepted"))
     #expect(text.contains("REPLY tent. digest") && !text.contains("RE tent"), "\(text)")
@@ -221,7 +221,7 @@ import Testing
       driver.shows("COMMITs cut, link cut") && driver.text.ranges(of: "COMMITs cut").count == 3)
   }
 
-  @Test func `every tab keeps its layout with a twin, a restart and a new member`() throws {
+  @Test func `every tab keeps its layout with a duplicated, a restarted and an added replica`() throws {
     var driver = try ScreenDriver(
       "spare=1 K=4 L=8 " + Self.allOptimisations, "twin R3", "run 400ms", "crash R2",
       "request admin members 0: +R4", "run 200ms", "restart R2", "request bob get x", "run 2s",
@@ -232,8 +232,8 @@ import Testing
       #expect(driver.model.tab == tab)
       expectValidLayout(driver.model, Size(columns: 80, rows: 24), "\(tab)")
     }
-    // The caption omits bob's finished read, and bob's reply quorum is still that of epoch 0,
-    // before the reconfiguration.
+    // The Quorums tab's caption omits bob's finished read. That read still uses the reply quorum
+    // from before the reconfiguration.
     #expect(
       !textAfterKeys("Q", driver).containsWords("bob/1 has")
         && !textAfterKeys("Q", driver).containsWords("alice/2 has"))
@@ -243,7 +243,7 @@ import Testing
       })
   }
 
-  @Test func `the legend and ladder filter list only the message kinds that the settings allow`()
+  @Test func `the legend and the message filter list only message kinds that the settings enable`()
     throws
   {
     func optionalKindsListed(_ settings: String) throws -> [Bool] {

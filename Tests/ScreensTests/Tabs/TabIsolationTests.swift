@@ -5,7 +5,7 @@ import Testing
 
 @Suite struct `The state of the tabs` {
   @Test(arguments: Tab.allCases)
-  func `the keys of one tab change no other tab`(_ tab: Tab) throws {
+  func `the keyboard shortcuts of one tab do not change the state of other tabs`(_ tab: Tab) throws {
     var driver = try GoldenState.request.driver()
     driver.model.show(tab, at: Size(columns: 120, rows: 36))
     func otherTabStates() -> [String] {

@@ -24,7 +24,8 @@ import Testing
     return [
       faults[Int(seed % 3)], pause, "request bob append x b", "fire R1 view-change", pause,
       "crash R0", "fire R2 view-change", pause, "restart R0", "run 1s",
-      // R1 moves ahead alone, and rejects the messages of the others.
+      // R1 times out twice, so it moves to a higher view than the other replicas and rejects their
+      // messages.
       "fire R1 view-change", "fire R1 view-change", "fire R2 view-change", pause,
     ]
   }
@@ -38,7 +39,8 @@ import Testing
       .map { "raw digest \($0)" }
     for match in screen.matches(of: #/([a-z]+-[a-z-]*)…/#) {
       let start: Substring = match.output.1
-      // These are also ordinary words, which a truncated sentence may end with.
+      // Skip "pre-prepared" and "view-change", which also occur in ordinary sentences that may be
+      // truncated.
       guard !["pre-prepared", "view-change"].contains(where: { $0.hasPrefix(start) }),
         Rule.allCases.contains(where: { $0.name.hasPrefix(start) && $0.name != start })
       else { continue }
@@ -48,7 +50,7 @@ import Testing
     return found
   }
 
-  /// The entries of the legend and the messages in flight that have no description.
+  /// Returns the legend entries and the kinds of in-flight message that have no description.
   private static func undescribed(_ scene: Scene) -> [String] {
     let legend: [String] = LegendDrawing(scene: scene).legend.flatMap(\.lines).filter {
       $0.meaning.isEmpty || $0.meaning.hasSuffix(": ")

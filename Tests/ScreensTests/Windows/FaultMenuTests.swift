@@ -45,7 +45,7 @@ import Testing
     #expect(driver.model.world.isCrashed(ReplicaID(2)))
   }
 
-  @Test func `an active fault is marked in the menu, and the honest command ends it`() throws {
+  @Test func `the menu marks an active fault until the "honest" command ends it`() throws {
     var driver = try ScreenDriver()
     driver.press(.character("u"), .character("b"))
     #expect(driver.render(120, 50).text.contains("● silence"))

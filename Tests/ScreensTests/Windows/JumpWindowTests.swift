@@ -4,9 +4,9 @@ import PBFT
 import Simulation
 import Testing
 
-@Suite struct `Jump keys, the jump window and playback in both directions` {
+@Suite struct `Jumping to events, and playback in both directions` {
   @Test(arguments: [("]", "["), ("}", "{"), (")", "(")] as [(Character, Character)])
-  func `each backward jump key visits the same steps as its forward key, in reverse`(
+  func `each shortcut that jumps backward visits the same steps as its forward counterpart`(
     _ forward: Character, _ backward: Character
   ) throws {
     var driver = try GoldenState.changed.driver()
@@ -32,7 +32,7 @@ import Testing
         == steps.filter { $0 < driver.model.history.end })
   }
 
-  @Test func `the jump window counts each target's occurrences before and after the current step`()
+  @Test func `the jump window counts the events of each kind before and after the current step`()
     throws
   {
     var driver = try GoldenState.changed.driver()
@@ -49,7 +49,7 @@ import Testing
     #expect(after.firstMatch(of: #/view +1 +· /#) != nil, "\(after)")
   }
 
-  @Test func `the arrow keys select a target and jump to it, leaving the jump window open`() throws
+  @Test func `the arrow keys jump to a chosen kind of event and leave the jump window open`() throws
   {
     var driver = try GoldenState.changed.driver()
     driver.press(.home, .character("p"), .down, .down)
@@ -84,7 +84,7 @@ import Testing
     }
   }
 
-  @Test func `breakpoints are jump targets, and stop playback in either direction`() throws {
+  @Test func `playback and jumps stop at a breakpoint in either direction`() throws {
     var driver = try GoldenState.changed.driver()
     let condition = Condition.changing(View(1), .replica(ReplicaID(1)))
     try driver.perform(.breakAt(condition))

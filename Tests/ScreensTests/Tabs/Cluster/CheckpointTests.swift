@@ -24,7 +24,7 @@ import Testing
 
   @Test(arguments: scenarios.indices)
   func
-    `each card's watermark bar and CHECKPOINT tally match the replica's state`(
+    `each replica's watermark bar and CHECKPOINT count on screen match its state`(
       _ index: Int
     ) throws
   {
@@ -73,7 +73,7 @@ import Testing
   }
 
   @Test
-  func `the Quorums tab shows the next checkpoint's CHECKPOINTs with their digests`() throws {
+  func `the Quorums tab lists the votes for the next checkpoint with their digests`() throws {
     var driver = try Self.driver([
       "world latency=60ms", "load 100ms", "run until R0 executed 5", "run 61ms",
     ])

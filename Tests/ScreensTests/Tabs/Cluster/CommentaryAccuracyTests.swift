@@ -5,8 +5,9 @@ import Testing
 
 @testable import Screens
 
-@Suite struct `The commentary on the last event and the awaited one` {
-  /// Presses the right arrow `count` times and returns the commentary after each press.
+@Suite struct `The status text about the last event and what the cluster is waiting for` {
+  /// Presses the right arrow `count` times and returns the description of the last event after each
+  /// press.
   private func stepAndCollectCommentary(_ driver: inout ScreenDriver, _ count: Int) -> [String] {
     (0..<count).map { _ in
       driver.press(.right)
@@ -14,7 +15,7 @@ import Testing
     }
   }
 
-  @Test func `the commentary reports that two replies do not match`() throws {
+  @Test func `the event description reports that two replies do not match`() throws {
     var driver = try ScreenDriver()
     driver.command("misbehave R3 lie-to-clients")
     let replies = stepAndCollectCommentary(&driver, 28).filter { $0.hasPrefix("alice receives") }
@@ -25,14 +26,14 @@ import Testing
         == true, "\(replies)")
   }
 
-  @Test func `the commentary reports that two checkpoints do not match`() throws {
+  @Test func `the event description reports that two checkpoints do not match`() throws {
     var driver = try ScreenDriver(
       "K=1 L=2 W=1 latency=50ms", "forge R3>R1 CHECKPOINT n1 bogus", "request alice put x 1")
     #expect(
       stepAndCollectCommentary(&driver, 45).contains { $0.contains("R3 reported another state") })
   }
 
-  @Test func `the commentary does not name a vote for another request as awaited`() throws {
+  @Test func `the "Waiting for" line ignores an in-flight vote for a different request`() throws {
     var driver = try ScreenDriver()
     driver.keys("e right right right right")
     #expect(
@@ -40,7 +41,7 @@ import Testing
         "at R1; PREPARE from R2 reaches R1"))
   }
 
-  @Test func `after a healed partition, the commentary awaits the view change, not the client`()
+  @Test func `after a partition heals, the "Waiting for" line names a VIEW-CHANGE`()
     throws
   {
     var driver = try ScreenDriver()
@@ -51,7 +52,7 @@ import Testing
     #expect(!driver.model.commentary.waitingTexts[0].contains("alice"))
   }
 
-  @Test func `the commentary says that a restarted replica will fetch the state`() throws {
+  @Test func `the "Waiting for" line says that a restarted replica will fetch the state`() throws {
     var driver = try ScreenDriver()
     driver.keys("3 c n n n n n n n n n n n n")
     driver.command("run 10s")
@@ -79,7 +80,7 @@ import Testing
     #expect(!sentences.contains { $0.contains("ignores") }, "\(sentences)")
   }
 
-  @Test func `the commentary explains why a backup leaves a view whose NEW-VIEW is wrong`() throws {
+  @Test func `the screen explains that a backup requests the next view after an invalid NEW-VIEW`() throws {
     var driver = try ScreenDriver(
       "auth=macs latency=50ms", "request alice put x 1", "run 1s", "misbehave R1 omit-in-new-view",
       "fire R2 view-change", "fire R3 view-change", "run until R2 refused new-view-computed")

@@ -5,15 +5,16 @@ import Testing
 
 @testable import Screens
 
-@Suite struct `A phase from a view that the replica has left` {
-  /// R1 has pre-prepared A in view 1, R2 in view 2, and R3 in the current view 3.
+@Suite struct `Display of a phase that a replica reached in an earlier view` {
+  /// Returns a driver in which R1 pre-prepared request A in view 1, R2 did so in view 2, and R3 in
+  /// the current view 3.
   private func driver() throws -> ScreenDriver {
     var driver = try ScreenDriver("", "crash R0", "cut NEW-VIEW *>*")
     driver.keys(") ) )")
     return driver
   }
 
-  @Test func `a replica's card names the earlier view in which a phase was reached`() throws {
+  @Test func `a replica's pane names the earlier view in which a phase was reached`() throws {
     let driver = try driver()
     #expect(driver.words(of: "R1").contains(#/pre-prepared\W+in view 1/#), "\(driver.text)")
     #expect(driver.words(of: "R2").contains(#/pre-prepared\W+in view 2/#), "\(driver.text)")
@@ -29,7 +30,7 @@ import Testing
     driver.expect(label)
   }
 
-  @Test func `plain mode names the earlier view in which a phase was reached`() throws {
+  @Test func `--plain mode names the earlier view in which a phase was reached`() throws {
     var conversation = `Plain mode`.Conversation(try driver())
     #expect(conversation.enter("replicas").output.contains("at R1: seq 1 A pre-prepared in view 1"))
   }

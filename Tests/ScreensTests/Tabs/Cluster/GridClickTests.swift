@@ -5,9 +5,9 @@ import PBFT
 import Simulation
 import Testing
 
-@Suite struct `Clicks on replica cards, the Why window and the Quorums tab` {
+@Suite struct `Clicks on replica panes, the Why window and the Quorums tab` {
   @Test(arguments: [(80, 24), (100, 28), (160, 45)])
-  func `on the Quorums tab, clicks select a replica or a vote, or explain a tally`(
+  func `a click on the Quorums tab acts on the replica, vote or vote count under it`(
     _ columns: Int, _ rows: Int
   ) throws {
     var driver = try QuorumsTabTests.Fixture.equivocation.driver()
@@ -17,7 +17,7 @@ import Testing
       driver.click(try #require(driver.firstPosition(of: " R\(index)", below: "▲▼")))
       #expect(driver.model.replica == ReplicaID(index))
     }
-    // With R3 focused, the section for the votes that it lacks, the PREPAREs, is expanded.
+    // Selecting R3 expands the PREPARE section, because R3 still needs PREPAREs.
     driver.press(.character("3"))
     let x = try #require(driver.firstPosition(of: " R1", below: "▲▼")).x
     let y = try #require(driver.firstPosition(of: "  R3", below: "PREPARE 2f")).y
@@ -32,7 +32,7 @@ import Testing
   }
 
   @Test(arguments: PictureTests.sizes)
-  func `in a card, clicking a phase opens the Why window and clicking a seq selects it`(
+  func `clicking a phase in a replica's pane opens the Why window for that replica`(
     _ columns: Int, _ rows: Int
   ) throws {
     var driver = try GoldenState.request.driver()

@@ -4,7 +4,8 @@ import Screens
 import Simulation
 import Testing
 
-/// Tests of large mode, which shows fewer things at a size that the back row can read.
+/// Tests the large display for projectors, which shows fewer items so that they can be read from
+/// the back of a room.
 @Suite struct LargeModeTests {
   /// The terminal sizes of projectors with a 28-point font, followed by larger screens.
   static let sizes = [(44, 16), (55, 17), (83, 22), (100, 28), (160, 45), (300, 100)]
@@ -23,7 +24,7 @@ import Testing
     try expectGolden(ascii, "big-\(state.rawValue)-83x22-ascii")
   }
 
-  @Test func `the timeline responds to drag and wheel on a screen that only fits large mode`()
+  @Test func `the timeline responds to the mouse on a screen too small for the normal display`()
     throws
   {
     var driver = try GoldenState.changed.driver()

@@ -5,7 +5,7 @@ import Testing
 
 @testable import Screens
 
-@Suite struct `Replica cards and rows on the Cluster tab` {
+@Suite struct `Replica panes and rows on the Cluster tab` {
   @Test(arguments: 4...16)
   func `every replica is visible with its phase`(_ count: Int) throws {
     var driver = try ScreenDriver("n=\(count)", "run until pre-prepared 1 at all correct")
@@ -20,7 +20,7 @@ import Testing
     }
   }
 
-  @Test func `a replica added by reconfiguration gets a card`() throws {
+  @Test func `a replica added by reconfiguration gets a pane on the Cluster tab`() throws {
     let driver = try ScreenDriver("spare=1 K=4 L=8", "request admin members 0: +R4", "run 3s")
     #expect(driver.words(of: "R4").contains("R4 backup"))
   }
@@ -62,7 +62,7 @@ import Testing
     }
   }
 
-  @Test func `big mode names each replica's own request at the sequence number in conflict`() throws
+  @Test func `after an equivocation, the large display shows which request each replica accepted`() throws
   {
     var driver = try ScreenDriver(
       "K=2 L=4 W=4 seed=3", "equivocate R0 alice/1>R1,R2 bob/1>R3", "request bob append x b",
@@ -74,7 +74,7 @@ import Testing
       #expect(
         driver.words(of: "R1").contains("A prepared")
           && driver.words(of: "R3").contains("B pre-prepared"))
-      // The smallest cards show the running timer in place of the watermarks.
+      // The smallest replica panes show the running timer in place of the watermarks.
       #expect(driver.words(of: "R1").contains(#/■·* 1.7s/#))
       #expect(driver.words(of: "R0").contains(#/0-4|h 0 H 4/#))
     }

@@ -16,14 +16,15 @@ import Testing
     #expect(!driver.shows("view 1 x"))
   }
 
-  @Test func `a replica's log merges interleaved repeats and counts each once`() throws {
+  @Test func `a replica's log merges repeated messages even when other lines lie between them`() throws {
     let driver = try ScreenDriver("", "crash R0", "crash R1", "run 20s")
     let counts = ClusterDrawing(scene: driver.scene).logLines(
       of: .replica(ReplicaID(2)), width: 28, atMost: .max
     )
     .map(\.spans.text).filter { $0.hasPrefix("sent VIEW-CHANGE") }
     .map { $0.firstMatch(of: #/ x(\d+)$/#).flatMap { Int($0.1) } ?? 1 }
-    // Every multicast includes a copy for R0, whereas a resend in response to a STATUS does not.
+    // Count the messages to R0, because every multicast goes to R0, but a resend in response to a
+    // STATUS does not.
     let multicasts = driver.traceEvents.count {
       guard case .send(_, .viewChange, let from, let to, _) = $0.kind else { return false }
       return from == .replica(ReplicaID(2)) && to == .replica(ReplicaID(0))

@@ -7,7 +7,8 @@ import Testing
 @testable import Screens
 
 @Suite struct `Collapsing STATUS messages and their responses into one line` {
-  /// R3 was cut off while a request was executed, and has caught up; then the primary crashes.
+  /// Returns a driver for a run in which R3 misses a request during a partition and catches up, and
+  /// the primary then crashes.
   private func driver() throws -> ScreenDriver {
     var driver = try ScreenDriver()
     driver.command("run until alice/1 accepted")
@@ -44,18 +45,18 @@ import Testing
     return (statuses, answers)
   }
 
-  @Test func `the ladder collapses consecutive STATUS rows, and the ; key expands them`()
+  @Test func `the Ladder tab collapses consecutive STATUS rows, and the ; key expands them`()
     throws
   {
     var driver = try driver()
     driver.press(.character("L"))
-    // Keep only the ladder's rows, without the timeline below it.
+    // Keep only the rows of the sequence diagram, without the timeline below it.
     func rows() -> [String] {
       driver.render(120, 150).text.split(separator: "\n").map(String.init).filter {
         $0.contains("│") && !$0.contains("├")
       }
     }
-    /// Returns the sum of the counts that `pattern` captures in the ladder's rows.
+    /// Returns the sum of the numbers that `pattern` captures in the rows of the sequence diagram.
     func count(_ pattern: Regex<(Substring, Substring)>) -> Int {
       rows().reduce(0) { sum, row in
         sum + (row.firstMatch(of: pattern).flatMap { Int($0.output.1) } ?? 0)
@@ -76,7 +77,7 @@ import Testing
     #expect(rows() == folded)
   }
 
-  @Test func `the Enter key expands a collapsed ladder row and keeps it selected`() throws {
+  @Test func `Enter expands a collapsed row on the Ladder tab and keeps it selected`() throws {
     var driver = try driver()
     driver.press(.character("L"))
     for _ in 0..<100 {

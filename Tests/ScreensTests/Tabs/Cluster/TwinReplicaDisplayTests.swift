@@ -15,7 +15,7 @@ import Testing
   ]
 
   @Test(arguments: 0..<3)
-  func `the Quorums tab has a column for a twin that matches the twin's own log`(_ index: Int)
+  func `the Quorums tab has a column for the second copy of a replica that runs twice`(_ index: Int)
     throws
   {
     var driver = try ScreenDriver()
@@ -48,7 +48,7 @@ import Testing
   }
 
   @Test
-  func `the reason for waiting mentions a twin that has the request when the original lacks it`()
+  func `the "Waiting for" line says when only a replica's second copy has the request`()
     throws
   {
     var mentionCount = 0
@@ -90,7 +90,7 @@ import Testing
   }
 
   @Test
-  func `a twin's missing vote is explained by its sender being connected to the other copy`() throws
+  func `the Quorums tab explains a vote that reaches only the other copy of a replica`() throws
   {
     var driver = try ScreenDriver()
     for line in ["twin R3 R1 alice | R0 R2 bob", "run 400ms"] { driver.command(line) }
@@ -114,11 +114,11 @@ import Testing
     #expect(reasonsSeen.count == 2)
   }
 
-  /// Matches the twin's name `R3'`, but not the possessive `R3's`.
+  /// Matches `R3'`, the name of the second running copy of R3, but not the possessive `R3's`.
   private static var twinName: Regex<Substring> { #/R3'[ :]/# }
 
   @Test(arguments: [(80, 24), (120, 36)])
-  func `the Cluster, Quorums and View change tabs name a twin only while it exists`(
+  func `tabs name the second copy of a replica only while that copy is running`(
     _ columns: Int, _ rows: Int
   ) throws {
     var driver = try ScreenDriver()

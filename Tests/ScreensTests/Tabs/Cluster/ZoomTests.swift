@@ -64,7 +64,7 @@ import Testing
     #expect(driver.model.cursor.message == first.id && driver.model.display.isZoomed)
   }
 
-  @Test func `the z key does not zoom in a window or in a searchable list`() throws {
+  @Test func `the zoom key is inactive while a window or a searchable list is open`() throws {
     var driver = try ScreenDriver()
     driver.press(.character("?"), .escape, .character("p"), .character("z"))
     #expect(!driver.model.display.isZoomed && driver.shows("press Esc to close it"))

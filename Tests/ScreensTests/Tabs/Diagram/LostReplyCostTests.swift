@@ -9,7 +9,7 @@ import Testing
     driver.expect("7 message delays")
   }
 
-  @Test func `the delay count includes the execution if an early retransmission arrives after it`()
+  @Test func `a request costs five message delays if an early retry arrives after its execution`()
     throws
   {
     var driver: ScreenDriver = try ScreenDriver(

@@ -23,16 +23,17 @@ import Testing
 
   // The expected counts for n replicas are:
   // - messages: 1 + (n - 1) + (n - 1)² + n(n - 1) + n;
-  // - checks: one per message, plus n - 1 for the request embedded in the PRE-PREPARE;
+  // - signatures or MACs checked: one per message, plus n - 1 for the request embedded in the
+  //   PRE-PREPARE;
   // - signatures made: 1 + 1 + (n - 1) + n + n;
-  // - MACs made: one per message copy, but n for the request.
+  // - MACs made: one per recipient of each message, but n for the request.
   @Test(arguments: [
     ("", [5, 29, 13, 32, 0, 0]), ("auth=macs", [5, 29, 0, 0, 32, 32]),
     ("auth=macs requests=signed", [5, 29, 1, 4, 28, 28]), ("tentative=on", [4, 29, 13, 32, 0, 0]),
     ("n=7", [5, 92, 22, 98, 0, 0]), ("n=7 auth=macs tentative=on", [4, 92, 0, 0, 98, 98]),
     ("replies=quorum digest-replies=on seed=5", [5, 29, 13, 32, 0, 0]),
   ])
-  func `a request costs what the paper says`(_ settings: String, _ expected: [Int]) throws {
+  func `a request needs as many message delays, messages and signatures as in the paper`(_ settings: String, _ expected: [Int]) throws {
     #expect(counts(try ScreenDriver(settings, "run 900ms")) == expected)
   }
 
@@ -59,13 +60,14 @@ import Testing
     #expect(counts(late)[0] == 5)
     // The backups relay the repeated request to the primary.
     #expect(counts(try ScreenDriver("", "drop #1", "cut alice>R0", "run 2s"))[0] == 6)
-    // The full result is lost, so the client asks again and gets it from the last-reply tables.
+    // The only reply with the full result is lost, so the client retransmits and the replicas
+    // resend their stored replies.
     #expect(counts(try ScreenDriver("digest-replies=on", "cut R1>alice", "run 2s"))[0] == 7)
     let afterViewChange = try ScreenDriver("", "crash R0", "run 5s")
     #expect(afterViewChange.plainOutput("cost").first == "alice/1: delayed by a view change")
   }
 
-  @Test func `batched requests share their votes, and a duplicate costs only one more check`()
+  @Test func `requests in one batch share the cost of their votes`()
     throws
   {
     let batch = try ScreenDriver(
@@ -76,7 +78,7 @@ import Testing
     #expect(counts(try ScreenDriver("", "duplicate #1", "run 900ms")) == [5, 29, 13, 33, 0, 0])
   }
 
-  @Test func `a request's cost is shown on screen and in plain mode, also after going back`() throws
+  @Test func `the reported message and MAC counts of a request follow the current step`() throws
   {
     var driver = try ScreenDriver("auth=macs", "run 900ms")
     driver.type("D")
@@ -97,7 +99,8 @@ import Testing
 }
 
 extension ScreenDriver {
-  /// Returns the lines that plain mode prints for a command, without changing the model.
+  /// Returns the lines that the line-based `--plain` mode prints for a command, without changing
+  /// the model.
   func plainOutput(_ line: String) -> [String] {
     var (copy, lines) = (model, [String]())
     _ = copy.handleLine(line) { lines.append($0) }

@@ -2,8 +2,8 @@ import Testing
 
 @testable import Screens
 
-@Suite struct `The Diagram tab at a violation` {
-  @Test func `the diagram shows the violating sequence number, not an earlier one still in flight`()
+@Suite struct `The Diagram tab after an invariant violation` {
+  @Test func `the diagram shows the sequence number at which agreement was violated`()
     throws
   {
     var driver: ScreenDriver = try ScreenDriver(

@@ -6,7 +6,7 @@ import Testing
 
 @testable import Screens
 
-@Suite struct `A message's delivery status has the same mark on every tab` {
+@Suite struct `A message's delivery status has the same symbol on every tab` {
   /// Scenarios that produce the different delivery outcomes of a vote.
   static let scenarios: [[String]] = [
     ["run 400ms"],
@@ -20,13 +20,13 @@ import Testing
 
   @Test(arguments: scenarios.indices)
   func
-    `a vote has the same mark in its recipient's log and on the Ladder and Quorums tabs`(
+    `a vote has the same status symbol in the log and on the Ladder and Quorums tabs`(
       _ index: Int
     ) throws
   {
     var driver = try ScreenDriver()
     for line in Self.scenarios[index] { driver.command(line) }
-    // Turn off collapsing, so that each message has its own line.
+    // Turn off the merging of log lines, so that each message has its own line.
     driver.press(.character(";"), .character("z"))
     var marksSeen: Set<String> = []
     for step in 1...driver.model.history.end {
@@ -41,7 +41,7 @@ import Testing
           }
         let logMark = try #require(line?.verdictMark?.text)
         marksSeen.insert(logMark)
-        // The ladder shows the mark at the head of the message's arrow.
+        // The Ladder tab draws the status symbol at the head of the message's arrow.
         let diagram = driver.model.ladderDrawing.wholeLadder
         let inFlight = Dictionary(driver.model.world.inFlight.map { ($0.id, $0) }) { first, _ in
           first
@@ -82,7 +82,7 @@ import Testing
   }
 
   @Test
-  func `no two delivery marks look alike`() {
+  func `no two delivery status symbols look alike`() {
     let shapes = ["►▶▸▹▻‣>", "◄◀◂◃◅<", "○◦◯o", "●•∙", "✗✘×xX", "✓✔√", "■▪◼", "◇◊"]
     for glyphs in [Glyphs.unicode, .ascii] {
       let marks = glyphs.delivery
@@ -97,7 +97,7 @@ import Testing
   }
 
   @Test
-  func `a message stored for a later view gets its final ladder mark once it is processed`() throws
+  func `a message stored for a later view gets its final status symbol once it is processed`() throws
   {
     var driver = try ScreenDriver()
     // R3 receives votes for view 1 before its delayed NEW-VIEW.

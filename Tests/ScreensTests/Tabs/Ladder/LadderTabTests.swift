@@ -7,7 +7,8 @@ import Testing
 @testable import Screens
 
 @Suite struct `The Ladder tab` {
-  /// Selects every ladder row from the newest to the oldest, and returns the rows in that order.
+  /// Selects every row of the Ladder tab from the newest to the oldest, and returns the rows in
+  /// that order.
   private func selectEveryRow(_ driver: inout ScreenDriver) -> [SequenceDiagramRow] {
     var selectedRows: [SequenceDiagramRow] = []
     while true {
@@ -29,7 +30,8 @@ import Testing
     return driver
   }
 
-  /// Checks the visible ladder rows against the outcomes found by scanning the whole trace.
+  /// Checks the visible rows of the Ladder tab against the message outcomes found by scanning the
+  /// whole trace.
   private func expectVisibleRowsMatch(
     _ model: Model, _ expectedDeliveries: [Int: SequenceDiagramFuzzer.ExpectedDelivery],
     rows: Int = 40, _ seed: UInt64
@@ -56,11 +58,12 @@ import Testing
 
   @Test(arguments: [1, 2, 3] as [UInt64])
   func
-    `the ladder shows each message copy on exactly one row, with its delivery status`(
+    `the Ladder tab shows each message on exactly one row, with its delivery status`(
       seed: UInt64
     ) throws
   {
-    // Seed 1 runs long enough to span more than one chunk of the history.
+    // The tab loads the history in chunks, and the run for seed 1 is long enough to need more than
+    // one.
     let fuzzer = try SequenceDiagramFuzzer(seed: seed, steps: seed == 1 ? 1_100 : 250)
     var driver = try driver(fuzzer.history)
     let expectedDeliveries = SequenceDiagramFuzzer.expectedDeliveries(of: fuzzer.history)
@@ -89,7 +92,7 @@ import Testing
   }
 
   @Test
-  func `the ladder's rows match the current step after any move through the history`() throws {
+  func `the Ladder tab matches the current step after any move through the history`() throws {
     for seed in 4...5 as ClosedRange<UInt64> {
       var fuzzer = try SequenceDiagramFuzzer(seed: seed, steps: 250)
       var driver = try driver(fuzzer.history)
@@ -113,7 +116,7 @@ import Testing
   }
 
   @Test
-  func `the ladder loads only a few chunks of a long history per jump or tick`()
+  func `the Ladder tab loads a long history a few chunks at a time`()
     throws
   {
     let fuzzer = try SequenceDiagramFuzzer(seed: 9, steps: 8_000)
@@ -137,7 +140,8 @@ import Testing
       (previousChunkCount, ticks) = (chunkCount, ticks + 1)
       if ticks > 10 { break }
     }
-    // No more ticks are requested once the lookup is complete.
+    // The model stops requesting ticks once it has searched the whole history for rows that match
+    // the filter.
     #expect(!driver.model.ladder.isLookingUp && driver.model.tickInterval == nil)
     var referenceChunk = SequenceDiagramChunk(from: 1)
     driver.model.history.visit(1...7_000) { referenceChunk.append($0) }
@@ -147,7 +151,7 @@ import Testing
   }
 
   @Test
-  func `a ladder filter shows and counts the same rows as a linear search`() throws {
+  func `the Ladder tab's filter finds the same rows as a linear search`() throws {
     let fuzzer = try SequenceDiagramFuzzer(seed: 7, steps: 1_050)
     var driver = try driver(fuzzer.history)
     let allRows = selectEveryRow(&driver)
@@ -191,7 +195,7 @@ import Testing
     expectOnly { $0.message == nil }
   }
 
-  @Test func `the ladder filter rejects an unassigned sequence number and gives the reason`() throws
+  @Test func `the Ladder tab's filter rejects a sequence number that has not been assigned`() throws
   {
     var driver = try GoldenState.changed.driver()
     driver.press(.character("L"), .character("/"), .down)
@@ -209,7 +213,7 @@ import Testing
   }
 
   @Test
-  func `a ladder row stays selected while stepping; with none, the newest row is followed`()
+  func `the selected row of the Ladder tab stays selected while stepping`()
     throws
   {
     var driver = try GoldenState.request.driver()
@@ -232,7 +236,7 @@ import Testing
   }
 
   @Test
-  func `on the ladder, M opens the message in flight and a click selects a message`() throws {
+  func `on the Ladder tab, the M key opens the selected row's in-flight message`() throws {
     var driver = try GoldenState.request.driver()
     _ = driver.model.update(.resize(Size(columns: 100, rows: 28)))
     driver.press(.character("L"))
@@ -291,7 +295,7 @@ import Testing
     }
   }
 
-  @Test func `ladder lanes never overlap, at any screen width or cluster size`() throws {
+  @Test func `the Ladder tab's vertical lines never overlap, at any screen width or cluster size`() throws {
     for count in [4, 7, 13] {
       let fuzzer = try SequenceDiagramFuzzer(seed: 8, replicas: count, steps: 120)
       var driver = try driver(fuzzer.history)

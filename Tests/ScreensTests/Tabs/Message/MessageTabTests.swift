@@ -50,7 +50,8 @@ import Testing
     let ascii = driver.render(80, 24)
     #expect(ascii.isASCII)
     try expectGolden(ascii, "message-two-stories-80x24-ascii")
-    // Select the conflicting copy; the tab lists each field in which it differs.
+    // Select the conflicting PRE-PREPARE. The tab lists each field in which it differs from the
+    // other version.
     driver.press(.character("i"), .down, .down)
     let text = driver.render(160, 45).text
     #expect(text.contains("≠ d digest: B here, but A for R1, R2"), "\(text)")
@@ -125,7 +126,7 @@ import Testing
   }
 
   @Test
-  func `message keys act on the message shown, or explain why they cannot`() throws {
+  func `the hold, drop and deliver keys act on the shown message only while it is in flight`() throws {
     var driver = try ScreenDriver()
     driver.press(.right)
     try driver.openFirst(.prePrepare)
@@ -148,7 +149,7 @@ import Testing
   }
 
   @Test
-  func `the Up and Down keys move through all message copies in sending order`() throws {
+  func `the Up and Down keys move through all messages in the order they were sent`() throws {
     var driver = try GoldenState.request.driver()
     driver.press(.character("M"))
     driver.press(.up, times: 200)
@@ -163,7 +164,7 @@ import Testing
   }
 
   @Test
-  func `for an unsent message the tab shows the sending step, and Enter jumps there`() throws {
+  func `after rewinding past a message, Enter jumps to the step that sends it`() throws {
     var driver = try GoldenState.request.driver()
     driver.press(.character("M"))
     let id = try #require(driver.model.messageTab.id)
@@ -205,7 +206,7 @@ import Testing
   }
 
   @Test
-  func `clicks select a message copy, open the Alter window and apply an alteration`() throws {
+  func `a message can be selected and altered with mouse clicks`() throws {
     for (columns, rows) in Self.sizes {
       var driver = try ScreenDriver()
       driver.resize(columns, rows)
@@ -230,7 +231,7 @@ import Testing
 }
 
 fileprivate extension ScreenDriver {
-  /// Opens the Message tab on the message copy with the given ID.
+  /// Opens the Message tab on the message with the given ID.
   mutating func open(_ id: Int) throws {
     press(.character("M"))
     for _ in 0..<600 {

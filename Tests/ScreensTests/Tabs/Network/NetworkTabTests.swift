@@ -77,7 +77,7 @@ import Testing
     #expect(shown.allSatisfy { [$0.from, $0.to].contains(.replica(ReplicaID(5))) })
   }
 
-  @Test func `plain mode describes the network, the diagram, phases and skipped events`() throws {
+  @Test func `--plain mode describes the network and the diagram in words`() throws {
     var model = try ScreenDriver("", "cut R0>R3", "crash R2", "step 1").model
     var output = ""
     for line in ["network", "forward", "diagram", "replicas", "backward"] {
@@ -95,7 +95,7 @@ import Testing
 
 @Suite struct `Labels on the Network tab` {
   @Test(arguments: ["", "n=5", "n=7", "protocol=vr"], [(80, 24), (120, 36)])
-  func `message labels sit on their link, name its ends in a ring layout, and stay apart`(
+  func `message labels are drawn on their links and do not touch each other`(
     _ settings: String, _ size: (Int, Int)
   ) throws {
     var driver = try ScreenDriver(settings, "request bob append x b", "delay R1>R2 100ms")

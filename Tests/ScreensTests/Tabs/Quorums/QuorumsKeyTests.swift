@@ -5,7 +5,7 @@ import PBFT
 import Simulation
 import Testing
 
-/// Tests of the Quorums tab's keys.
+/// Tests the keyboard shortcuts of the Quorums tab.
 extension QuorumsTabTests {
   @Test func `the Up and Down keys select a sequence number, which persists while stepping`() throws
   {

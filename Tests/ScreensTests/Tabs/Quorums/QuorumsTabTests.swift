@@ -6,11 +6,11 @@ import PBFT
 import Simulation
 import Testing
 
-/// Tests of the Quorums tab: whose votes each replica has, and for what.
+/// Tests the Quorums tab, which shows the votes that each replica holds for a sequence number.
 @Suite struct QuorumsTabTests {
   /// Simulations in which the Quorums tab has something to show.
   enum Fixture: String, CaseIterable {
-    /// The names appear in golden files.
+    /// The case names are part of the golden files' names.
     ///
     /// In `left`, R1 has left view 0; in `entered`, the cluster has entered view 1.
     case fresh, equivocation, lost, refused, left, entered
@@ -224,7 +224,7 @@ import Testing
 
   // MARK: Message cost
 
-  @Test func `a request's displayed cost equals the number of messages in the trace`() throws {
+  @Test func `the message count shown for a request equals the count in the trace`() throws {
     var driver = try ScreenDriver()
     driver.command("run 1s")
     driver.press(.character("Q"))

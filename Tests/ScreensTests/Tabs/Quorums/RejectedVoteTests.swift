@@ -6,7 +6,7 @@ import Testing
 
 @testable import Screens
 
-@Suite struct `Rejected and made-up votes on the Quorums tab` {
+@Suite struct `Rejected votes and votes for invented digests on the Quorums tab` {
   @Test func `a vote that arrives during a view change is shown as rejected for that reason`()
     throws
   {
@@ -30,7 +30,7 @@ import Testing
     #expect(!driver.shows("within-"))
   }
 
-  @Test func `a digest of no real request is shown as "made-up", not in hexadecimal`() throws {
+  @Test func `a digest that matches no request is shown as "made-up", not in hexadecimal`() throws {
     var driver: ScreenDriver = try ScreenDriver("")
     driver.keys("2 e right right")
     driver.expect("→ PREPARE made-up")

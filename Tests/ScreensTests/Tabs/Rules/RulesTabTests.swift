@@ -74,7 +74,7 @@ import Testing
     #expect(driver.model.world.settings.rulesOff.rules == [.oneVote])
   }
 
-  @Test func `undoing a fault on the Rules tab suggests a key that the search does not capture`()
+  @Test func `the notice after an undo names a shortcut that works on the Rules tab`()
     throws
   {
     var driver = try GoldenState.request.driver()

@@ -46,7 +46,7 @@ import Testing
     }
   }
 
-  @Test func `the arrows select a branch, Enter goes to its end, and o goes to the next branch`()
+  @Test func `the arrow keys select a branch, and Enter jumps to its last step`()
     throws
   {
     var driver = try ScreenDriver.withBranches()
@@ -131,7 +131,7 @@ import Testing
   }
 
   @Test
-  func `deeply nested branch names stay readable, and short names do not clip the heading`() throws
+  func `the names of deeply nested branches stay readable`() throws
   {
     var driver = try ScreenDriver()
     driver.press(.step, times: 12)

@@ -11,7 +11,7 @@ import Testing
 /// after the view has started.
 @Suite struct `Reasons for re-proposals on the View change tab` {
   @Test
-  func `a re-proposal names its certificate's senders and view, and the missing request`() throws {
+  func `the reason for a re-proposal names the senders and view of its certificate`() throws {
     var driver = try ScreenDriver()
     // R1, the next primary, never sees what R2 and R3 have prepared.
     for line in [

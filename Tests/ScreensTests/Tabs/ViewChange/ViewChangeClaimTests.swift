@@ -16,7 +16,7 @@ import Testing
   }
 
   @Test(arguments: [(80, 24), (120, 36)])
-  func `the tab shows the claims and counts for an undecided sequence number`(
+  func `the tab shows what each VIEW-CHANGE reports for an undecided sequence number`(
     _ columns: Int, _ rows: Int
   )
     throws
@@ -63,7 +63,7 @@ import Testing
     #expect(text.containsWords(words), "\(text)")
   }
 
-  @Test func `a faulty replica's VIEW-CHANGE is listed only as sent, with its false claim`() throws
+  @Test func `a VIEW-CHANGE that falsely reports a prepared request is listed once, as forged`() throws
   {
     let scenario = try Scenario(parsing: Checkout.text(of: "demos/35-why-macs.pbft"))
     var driver = try ScreenDriver(lesson: Lesson(scenario))
@@ -74,7 +74,7 @@ import Testing
     #expect(text.containsWords("NEW-VIEW (O) 0 A B null D"), "\(text)")
   }
 
-  @Test func `the View change tab explains why one claim is chosen and another fails`() throws {
+  @Test func `the tab explains which of two requests reported as prepared is re-proposed`() throws {
     var driver = try ScreenDriver(
       "n=7 auth=macs latency=60ms", "run 500ms", "misbehave R2 invent-prepared", "crash R0",
       "request bob append x b", "run until R3 view 1")
@@ -100,7 +100,7 @@ import Testing
   }
 
   @Test(arguments: [4, 7])
-  func `with MACs, the tab agrees with the new primary and never mentions proofs`(_ replicas: Int)
+  func `with MACs, the tab lists the same VIEW-CHANGEs that the new primary uses`(_ replicas: Int)
     throws
   {
     var compared = 0
@@ -111,7 +111,7 @@ import Testing
         for replica in fuzzer.world.replicas
         where !fuzzer.world.isFaulty(replica.id) && replica.view > View(0) {
           let record = fuzzer.record(of: replica.view)
-          // Fresh MACs do not make a different message.
+          // A VIEW-CHANGE that is resent with new MACs still counts as the same message.
           #expect(record.viewChanges.count { $0.sender == replica.id } <= 1, "seed \(seed)")
           guard replica.isPrimary, !fuzzer.world.isCrashed(replica.id) else { continue }
           compared += 1

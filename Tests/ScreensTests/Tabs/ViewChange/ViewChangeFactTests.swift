@@ -63,10 +63,10 @@ import Testing
     #expect(compared.refused > 0 && compared.late > 20 && compared.lost > 20, "\(compared)")
   }
 
-  /// Checks that the record counts exactly the VIEW-CHANGEs that the replica stores, apart from
-  /// those that their sender has since replaced.
+  /// Checks that `record` marks a VIEW-CHANGE as counted exactly when the replica stores it.
   ///
-  /// Returns how many are stored.
+  /// A counted message may be missing if its sender has replaced it. Returns the number of stored
+  /// VIEW-CHANGEs from other replicas.
   private func checkStoredViewChanges(
     _ record: ViewChangeRecord, _ replica: Replica, _ comment: Comment
   ) -> Int {
@@ -90,7 +90,7 @@ import Testing
   }
 
   @Test(arguments: [4, 7])
-  func `the derived set O matches a reference computation, and its preview matches V`(
+  func `the set O that the tab derives from V matches an independent computation`(
     _ replicas: Int
   ) throws {
     var (correctCount, wrongCount, previews) = (0, 0, 0)
@@ -128,10 +128,10 @@ import Testing
       "\(correctCount) right, \(wrongCount) wrong, \(previews) previews")
   }
 
-  /// Checks that, one step before the NEW-VIEW, the record lists the VIEW-CHANGEs that the new
-  /// primary had collected, and that all are in V.
+  /// Checks the VIEW-CHANGEs that the tab lists for the new primary one step before the NEW-VIEW.
   ///
-  /// Returns 1 if the check applied, and 0 otherwise.
+  /// They must be one short of a quorum, and all must appear in V. Returns 1 if the check applied,
+  /// and 0 otherwise.
   private func checkPreview(
     _ fuzzer: ViewChangeFuzzer, _ record: ViewChangeRecord, _ newView: TrackedMessage<NewView>,
     _ comment: Comment
@@ -181,8 +181,8 @@ import Testing
           #expect(record.initiations[id.index]?.time == requestEvent?.time, context)
           #expect(record.viewEntries[id.index]?.time == entryEvent?.time, context)
           guard let requestEvent else { continue }
-          // The replica joined if the f + 1 rule was satisfied in the same step; otherwise its
-          // timer expired.
+          // The replica joined the view change if it reached f + 1 VIEW-CHANGEs in the same step;
+          // otherwise its timer expired.
           let joined = fuzzer.traceEvents.contains {
             guard case .observed(.replica(id), .held(let result)) = $0.kind else { return false }
             return $0.step == requestEvent.step && result.rule == .join

@@ -9,7 +9,7 @@ import Testing
 
 /// Tests of keys and mouse input on the View change tab.
 extension ViewChangeTabTests {
-  @Test func `the arrows visit every delivery and sequence number, and Tab moves along a row`()
+  @Test func `the Down key cycles through the messages and sequence numbers in the table`()
     throws
   {
     var driver = try Self.crashDemo(stop: 6)
@@ -30,7 +30,7 @@ extension ViewChangeTabTests {
     #expect(driver.model.selection == .replica(ReplicaID(3)))
   }
 
-  @Test func `Enter twice shows the details of the selection, and M its message`() throws {
+  @Test func `pressing Enter twice shows the details of the selected item`() throws {
     var driver = try Self.crashDemo(stop: 6)
     driver.resize(120, 36)
     driver.keys("2 enter enter")
@@ -70,7 +70,7 @@ extension ViewChangeTabTests {
   }
 
   @Test(arguments: ["", "auth=macs", "protocol=vr", "protocol=paxos", "n=16"])
-  func `a whole view change can be delivered by hand`(_ settings: String) throws {
+  func `a view change can be completed by delivering its messages manually`(_ settings: String) throws {
     var driver = try ScreenDriver(settings, "run 500ms", "crash R0", "request bob append x b")
     driver.keys("V")
     for id in driver.model.world.machines.dropFirst().prefix(settings == "protocol=paxos" ? 1 : 15)
@@ -79,7 +79,8 @@ extension ViewChangeTabTests {
     }
     for _ in 0..<300 where driver.model.viewChangeTable.completeStages < 4 {
       driver.keys("0 down")
-      // VIEW-CHANGE-ACKs have no cell.
+      // The table has no cells for VIEW-CHANGE-ACKs, so step forward when no in-flight message is
+      // selected.
       driver.keys(driver.model.selectedEnvelopes.isEmpty ? "right" : "g")
     }
     #expect(

@@ -9,7 +9,7 @@ import Testing
 
 /// Tests of the View change tab as a user sees and operates it.
 @Suite struct ViewChangeTabTests {
-  /// Returns a driver on the View change tab, at the given stop of the primary-crash demo.
+  /// Returns a driver on the View change tab after advancing the primary-crash lesson `stop` times.
   static func crashDemo(stop: Int) throws -> ScreenDriver {
     var driver = try ScreenDriver(lesson: Demo.crash.lesson)
     driver.press(.character(" "), times: stop)
@@ -58,7 +58,7 @@ import Testing
     try expectGolden(screen, "viewchange-new-view-100x28-ascii")
   }
 
-  @Test func `a wrong NEW-VIEW is shown as rejected, with the rule and its values`() throws {
+  @Test func `an invalid NEW-VIEW is shown as rejected, with the reason`() throws {
     var driver = try ScreenDriver()
     driver.press(.step, times: 30)
     driver.command("misbehave R1 omit-in-new-view")
@@ -81,8 +81,8 @@ import Testing
     let driver = try Self.demo("rules/new-view-computed", stop: 4)
     let screen = driver.render(160, 45)
     #expect(screen.text.contains("accepted a wrong NEW-VIEW unchecked"))
-    // The NEW-VIEW that was sent is listed before the withheld one, and the two are not reported as
-    // conflicting.
+    // The faulty primary's NEW-VIEW is listed before the correct one that it withheld. The tab does
+    // not report the two as conflicting.
     for text in [screen.text, driver.render(80, 24).text] {
       #expect(text.contains(#/NEW-VIEW 1 .*✗.*\n NEW-VIEW 2 .*withheld/#), "\(text)")
       #expect(!text.contains("different NEW-VIEWs"), "\(text)")
@@ -111,7 +111,7 @@ import Testing
     }
   }
 
-  @Test func `a crashed replica has no timer, and no hint to expire it`() throws {
+  @Test func `the tab shows no timer and no "time out now" hint for a crashed replica`() throws {
     var driver = try Self.demo("2-primary-crash", stop: 4)
     #expect(driver.text.contains(#/R0 ✗ crashed +│/#) && !driver.shows("time out now"))
     driver.keys("2")
@@ -126,13 +126,13 @@ import Testing
   }
 
   @Test(arguments: [(44, 16), (80, 24)])
-  func `big mode shows the table and the view number`(_ columns: Int, _ rows: Int) throws {
+  func `the large display shows the VIEW-CHANGE table and the view number`(_ columns: Int, _ rows: Int) throws {
     var driver = try Self.driverInState("lost")
     driver.keys("+")
     try expectGolden(driver.render(columns, rows), "viewchange-big-\(columns)x\(rows)")
   }
 
-  @Test func `big mode shows the old view as long as a quorum works in it`() throws {
+  @Test func `the large display shows the old view while a quorum is still active in it`() throws {
     var driver = try ScreenDriver("")
     driver.keys("+ 2 f")
     #expect(driver.scene.prevailingView == View(0) && driver.words(of: "view").hasPrefix("view"))
@@ -216,7 +216,7 @@ import Testing
     #expect(output.contains("(2): sent at 0.75 s, after its timer expired\n"), "\(output)")
   }
 
-  @Test func `a VIEW-CHANGE from a replica's twin is not listed as forged`() throws {
+  @Test func `a VIEW-CHANGE from the second running copy of a replica is not listed as forged`() throws {
     var driver: ScreenDriver = try ScreenDriver("", "twin R3 R0 alice | R1 R2 bob", "crash R0")
     driver.command("request bob append x b")
     driver.command("run 6s")
@@ -318,7 +318,7 @@ import Testing
     }
   }
 
-  @Test func `a replica that is changing to an earlier view says so in its row`() throws {
+  @Test func `the row of a replica that is still changing to an earlier view names that view`() throws {
     var driver = try ScreenDriver("")
     driver.keys("V 2 f 2 f 3 f")
     driver.expect("Change to view 2", "R3 not yet changing to view 1")
@@ -332,7 +332,7 @@ import Testing
     driver.expect("needs ACK", "1 of 3", "R1 holds no acknowledged VIEW-CHANGE")
   }
 
-  @Test func `the smallest screen counts the columns that it hides`() throws {
+  @Test func `on the smallest screen, the table says how many columns are hidden`() throws {
     var driver = try ScreenDriver("")
     driver.keys("V 2 f 3 f down")
     let text = driver.render(44, 16).text
