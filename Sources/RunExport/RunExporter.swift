@@ -3,9 +3,9 @@ internal import PBFT
 package import Screens
 package import Simulation
 
-/// Turns a run that has been played into the text of a file.
+/// Exports a simulation run as a web page, a screen recording or diagrams.
 package struct RunExporter {
-  /// The text of an export, and what the user should know about it.
+  /// The text of the exported file, with a summary and an optional warning for the user.
   package struct Output: Sendable {
     package let text: String
     /// A short summary of the export, such as `3 diagrams`.
@@ -72,7 +72,8 @@ package struct RunExporter {
       : try SequenceListing(title: title, clusters: clusters, notes: notes).output(as: format)
   }
 
-  /// The clusters of each part of a plan.
+  /// Records the messages of every cluster, and returns one array of clusters for each part of the
+  /// plan.
   ///
   /// - Throws: `ExportError` if `--seq` or `--view` selects nothing.
   func record(_ plan: ExportPlan, keepingContext: Bool) throws(ExportError) -> [[RecordedCluster]] {

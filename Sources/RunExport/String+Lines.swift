@@ -2,9 +2,9 @@ internal import Cells
 internal import Language
 
 extension String {
-  /// The text broken at its line feeds, and between words where a line would be too wide.
+  /// Splits the text at its line feeds, and wraps each line between words to fit `columns`.
   ///
-  /// Other control characters are spelt out.
+  /// Other control characters are replaced by visible escapes.
   func lines(ofAtMost columns: Int) -> [String] {
     unicodeScalars.split(separator: "\n").flatMap { paragraph in
       [Span(String(paragraph).escapingControls)].wrapped(width: Swift.max(columns, 2)).map(\.text)

@@ -62,8 +62,8 @@ struct PBFTScope: ParsableCommand {
     } catch {
       let code = exitCode(for: error)
       let text = fullMessage(for: error)
-      // Failing to print requested output, such as help, is an error. Long lines are not shortened,
-      // because a shell may read the output.
+      // Help and version text arrive here with a success code, and failing to print them is an
+      // error. Their long lines are not shortened, because a shell may read the output.
       if code.isSuccess, let problem = StandardStreams.send(text + "\n", on: STDOUT_FILENO) {
         Platform.exit(fail("stdout: the output is incomplete: \(problem)").rawValue)
       }

@@ -4,7 +4,7 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// The line of each node, with its name, its role, and its crashes and restarts.
+/// Draws each node's lane: a horizontal lifeline with the node's name, role, crashes and restarts.
 extension DiagramPanel {
   /// The SVG for the nodes' names and lifelines, which is drawn behind the arrows.
   var laneMarkup: [String] {
@@ -20,9 +20,10 @@ extension DiagramPanel {
     lanes.flatMap { node in states(of: node) { lane(of: node, at: $0).marks } }
   }
 
-  /// Returns the markup that `draw` produces for the last step.
+  /// Returns the markup that `draw` produces for the diagram's last step.
   ///
-  /// For the web page, it returns one version for each step at which the markup changes.
+  /// For the web page, the result has one version of the markup for each step at which the markup
+  /// changes.
   private func states(of node: Principal, draw: (Int) -> String) -> [String] {
     let changes: [Int] = cluster.source.health(of: node).map(\.step) + [0, recorded.proposalStep]
     let steps: [Int] =
@@ -51,7 +52,8 @@ extension DiagramPanel {
     }
   }
 
-  /// A node's line as it is at a step.
+  /// Returns the SVG for a node's lifeline and for its crash and restart marks, as they appear at
+  /// `step`.
   private func lane(of node: Principal, at step: Int) -> (line: String, marks: String) {
     let start: Int = min(recorded.steps.lowerBound - 1, step)
     var isCrashed: Bool = cluster.source.health(of: node, at: start)?.isCrashed == true
@@ -100,8 +102,9 @@ extension DiagramPanel {
         dashes: isCrashed ? "5 5" : nil))
   }
 
-  /// Returns the x position of a crash, after the replica's last arrow, or of a restart, before its
-  /// next arrow.
+  /// Returns the x position of a crash or restart mark.
+  ///
+  /// A crash is drawn after the replica's last arrow, and a restart before its next arrow.
   private func x(of change: DiagramSource.Health, at node: Principal) -> Double {
     guard change.step <= recorded.steps.upperBound else { return right }
     var ends: [(step: Int, x: Double)] = []

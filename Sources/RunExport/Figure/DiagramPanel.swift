@@ -13,6 +13,7 @@ internal import Screens
 struct DiagramPanel {
   let recorded: RecordedDiagram
   let cluster: RecordedCluster
+  /// The nodes that get a lifeline, from top to bottom.
   let lanes: [Principal]
   let writer: SVGWriter
   private let headings: [String]
@@ -35,7 +36,7 @@ struct DiagramPanel {
   var diagram: MessageDiagram { recorded.diagram }
   var title: String { cluster.formatter.title(of: diagram) }
 
-  /// The distance from the top to the first line.
+  /// The distance from the top of the panel to the first lifeline.
   private var top: Double { writer.isForWebPage ? 42 : 76 }
   private var isDense: Bool { lanes.count > 9 }
   private var laneSpacing: Double { isDense ? 36 : 48 }
@@ -49,7 +50,7 @@ struct DiagramPanel {
   }
   func column(of arrow: MessageDiagram.Arrow) -> Int { diagram.column(of: arrow.message) ?? 0 }
 
-  /// The elements of the panel.
+  /// The panel's SVG elements, in drawing order.
   var markup: [String] {
     (writer.isForWebPage ? [] : caption) + columns + laneMarkup + arrows + crashMarkup
   }
@@ -90,7 +91,8 @@ struct DiagramPanel {
     var copies: [[Int]: Int] = [:]
     var drawn: [(isMarked: Bool, markup: String)] = []
     for track in recorded.tracks {
-      // Copies on the same path start side by side, so that each can be seen.
+      // Arrows with the same column, sender and recipient start side by side, so that each can be
+      // seen.
       let last: MessageDiagram.Arrow = track[track.count - 1].arrow
       let path: [Int] = [column(of: last), Int(y(last.from)), Int(y(last.to))]
       let offset: Double = Double(copies[path, default: 0] % 6) * 9
@@ -145,8 +147,10 @@ struct DiagramPanel {
     return FigureColour(Role(request: cluster.formatter.digests.firstIndex(of: conflictingDigest)))
   }
 
-  /// Returns the circled request label for a conflicting proposal, or an empty string for other
-  /// arrows.
+  /// Returns the SVG for the circled letter (A, B, …) that identifies the request of a conflicting
+  /// proposal.
+  ///
+  /// The result is empty for any other arrow.
   private func requestLabel(on arrow: MessageDiagram.Arrow, _ shape: ArrowShape) -> String {
     guard let conflictingDigest = diagram.competingDigest(of: arrow), shape.ending != .inFlight,
       arrow.message.kind.role(in: cluster.formatter.protocol) == .propose

@@ -89,7 +89,10 @@ struct Figure {
     return root(around: page, description: panels.joined().map(\.title).joined(separator: "; "))
   }
 
-  /// Sorts the sequence numbers of each view, since a new primary may propose before it re-proposes.
+  /// Sorts each view's diagrams by sequence number.
+  ///
+  /// A new primary may propose a new request before it re-proposes those with lower sequence
+  /// numbers.
   private static func inSequenceOrder(_ diagrams: [RecordedDiagram]) -> [RecordedDiagram] {
     var sorted: [RecordedDiagram] = diagrams
     for view in diagrams.map(\.view).uniqued() {
@@ -103,8 +106,8 @@ struct Figure {
     return sorted
   }
 
-  /// The paragraphs below the figure: the key to the request labels, violated invariants and the
-  /// user's notes.
+  /// The paragraphs below the figure: the request that each letter stands for, violated invariants
+  /// and the user's notes.
   private var footnotes: [String] {
     let key: [String] = clusters.flatMap(\.requestKey).uniqued()
     let violations: [String] = clusters.compactMap { cluster in

@@ -24,7 +24,8 @@ extension Double {
 
 /// Writes SVG elements for a figure, or for the web page, whose style sheet colours them.
 struct SVGWriter {
-  /// Attributes that everything in a figure inherits; `page.css` has the same.
+  /// The default font and stroke attributes of a figure; `page.css` sets the same values for the
+  /// web page.
   static let defaults: String =
     "font-family=\"Helvetica,Arial,'Liberation Sans',sans-serif\" font-size=\"13\" stroke-width=\"1.2\""
 
@@ -33,7 +34,7 @@ struct SVGWriter {
   /// An estimate of the width of a text, which errs on the wide side.
   static func width(of text: String, size: Int) -> Double { Double(text.columns * size) * 0.58 }
 
-  /// A group whose lines and shapes have one colour.
+  /// Returns an SVG `<g>` element that draws `content` in one colour.
   func group(_ colour: FigureColour, attributes: String = "", _ content: String) -> String {
     let paint: String =
       isForWebPage ? "class=\"\(colour.name)\"" : "stroke=\"\(colour.hex)\" fill=\"\(colour.hex)\""

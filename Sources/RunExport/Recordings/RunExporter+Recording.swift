@@ -8,9 +8,10 @@ internal import Simulation
 /// How long a recording shows each screen, in milliseconds.
 private enum Pace {
   static let event: Int = 600
-  /// The events between two stops are sped up to fit into this time.
+  /// The maximum time for all events between two pauses in a lesson; a longer series of events is
+  /// sped up.
   static let longestRun: Int = 20_000
-  /// The minimum time per screen; a sped-up run skips screens instead of going below it.
+  /// The minimum time per screen; if speeding up would need a shorter time, screens are skipped.
   static let shortestScreen: Int = 200
   static let shortestStop: Int = 2_500
   /// The reading time per character: 150 words a minute, at six characters a word.
@@ -56,7 +57,7 @@ extension RunExporter {
       contents: "\(seconds / 60) min \(seconds % 60) s")
   }
 
-  /// The frames that are shown, and for how long.
+  /// Returns the frames to show, each with its display time.
   private static func schedule(_ frames: [Frame], _ stops: [StopSummary])
     -> [(frame: Frame, milliseconds: Int)]
   {
@@ -97,7 +98,9 @@ extension RunExporter {
     max(text.columns * Pace.perCharacter, Pace.shortestStop)
   }
 
-  /// A label for a player's list of chapters, which must not give an answer away.
+  /// Returns the chapter title that a recording player lists for a pause in the lesson.
+  ///
+  /// The title must not reveal the answer to a question.
   private static func marker(for stop: StopSummary, number: Int) -> String {
     let lines: [String] = (stop.revealsAnswer ? "The answer" : stop.text).lines(ofAtMost: 60)
     return "Stop \(number)" + (lines.first.map { ": \($0)" } ?? "") + (lines.count > 1 ? " …" : "")

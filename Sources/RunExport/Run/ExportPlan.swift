@@ -2,26 +2,28 @@ internal import Language
 internal import Screens
 internal import Simulation
 
-/// The steps that an export covers, in the order in which it shows them.
+/// The steps that an export covers, in the order in which they are shown.
 ///
-/// A lesson may go back in time and take another branch. Each time it does, a new part begins.
+/// A lesson may rewind the simulation and continue on another branch of its history. Each rewind
+/// begins a new part of the plan.
 struct ExportPlan {
-  /// Consecutive steps of one branch.
+  /// A range of consecutive steps on one branch of the history.
   struct Part {
     var branch: Int
     var steps: ClosedRange<Int>
     var stops: [Stop] = []
   }
 
+  /// A point at which the lesson pauses.
   struct Stop {
-    /// The zero-based position of the stop in its lesson.
+    /// The zero-based index of this pause among the lesson's pauses.
     let index: Int
     let step: Int
   }
 
   /// The parts in the order in which they are shown; there is always at least one.
   private(set) var parts: [Part]
-  /// The names of the branches that the plan does not follow to their ends.
+  /// The names of the history's branches that the export leaves out, wholly or in part.
   private(set) var omittedBranches: [String] = []
 
   /// The range from the earliest to the latest step of all parts.
@@ -50,8 +52,8 @@ struct ExportPlan {
     try narrow(options, in: history)
   }
 
-  /// Plans an export that visits each stop that the lesson has reached, then the end of the current
-  /// branch.
+  /// Plans an export that visits each point at which the lesson has paused, then the end of the
+  /// current branch.
   init(throughStopsOf model: Model, _ options: ExportOptions) throws(ExportError) {
     guard options.branch == nil else {
       parts = try ExportPlan(alongBranchOf: model, options).parts
@@ -124,7 +126,8 @@ extension History {
 }
 
 extension Model {
-  /// The stops that the lesson has reached on branches that still exist.
+  /// The index and the position in the history of each pause that the lesson has reached, if its
+  /// branch still exists.
   fileprivate var stopMoments: [(index: Int, moment: Moment)] {
     (lesson?.stopMoments ?? []).enumerated().compactMap { index, moment in
       moment.map { (index, $0) }

@@ -8,19 +8,20 @@ struct Frame {
   /// The index in `ExportPlan.parts` of the part that contains this frame.
   let part: Int
   let moment: Moment
-  /// The lesson's stop at this moment; a step with several stops has a frame for each.
+  /// The index of the lesson's pause at this step, if any; a step with several pauses has a frame
+  /// for each.
   let stop: Int?
   let note: String?
 }
 
 extension RunExporter {
-  /// The stops of the lesson, or an empty array if none of them has any content.
+  /// A summary of each pause in the lesson, or an empty array if all the summaries are empty.
   var stops: [StopSummary] {
     let all: [StopSummary] = model.lesson?.stopSummaries(in: model.history) ?? []
     return all.allSatisfy(\.isEmpty) ? [] : all
   }
 
-  /// The frames of a plan, found without computing their contents.
+  /// Returns the frames that a plan shows, without rendering them.
   func frames(of plan: ExportPlan, hasStops: Bool) throws(ExportError) -> [Frame] {
     var frames: [Frame] = []
     let clusters: [[RecordedCluster]] =
@@ -29,10 +30,10 @@ extension RunExporter {
     return frames
   }
 
-  /// Calls `body` for each frame of a plan, with the model at that moment.
+  /// Calls `body` for each frame of a plan, with the model moved to the frame's step.
   ///
-  /// Steps of routine background traffic are skipped, as with the arrow keys, unless the options
-  /// include them.
+  /// Steps of routine background traffic are skipped unless the options include them. Stepping with
+  /// the arrow keys skips the same steps.
   func visitFrames(
     of plan: ExportPlan, _ clusters: [[RecordedCluster]], hasStops: Bool,
     _ body: (Frame, Model) -> Void
@@ -66,7 +67,10 @@ extension RunExporter {
     Set(clusters.flatMap(\.diagrams).flatMap { $0.tracks.joined().map(\.step) })
   }
 
-  /// Whether the present step of a history gets a frame; `selected` has the steps of the chosen messages.
+  /// Returns whether the history's current step gets a frame.
+  ///
+  /// `selectedSteps` holds the steps of the messages that `--seq` or `--view` selects, and is nil
+  /// without those options.
   private func isShown(_ history: History, _ selected: Set<Int>?) -> Bool {
     let isDelivery: Bool = history.recentEvents.last?.first?.kind.messageWithID != nil
     if isDelivery, selected?.contains(history.step) == false { return false }

@@ -5,14 +5,16 @@ internal import PBFT
 internal import Screens
 internal import Simulation
 
-/// What one cluster did in one part of a plan, sorted into the diagrams that the options select.
+/// The messages of one cluster during one range of exported steps, grouped into the diagrams that
+/// the options select.
 struct RecordedCluster {
-  /// How many steps before a part are read, for the messages that are still in flight or held.
+  /// The number of steps read before the exported range, to find messages that are still in flight
+  /// or held when it begins.
   private static let lookBack: Int = 20_000
 
   let source: DiagramSource
   let steps: ClosedRange<Int>
-  /// The cluster at the last of these steps.
+  /// The state of the cluster at the end of `steps`.
   let world: World
   let formatter: EventFormatter
   let options: ExportOptions
@@ -21,9 +23,10 @@ struct RecordedCluster {
   /// A diagram with lines and headings only, for a run without messages.
   let emptyDiagram: RecordedDiagram
 
-  /// Records the model's cluster and each cluster that its scenario compares it with.
+  /// Records the main cluster and each cluster that runs beside it for comparison.
   ///
-  /// With `keepingContext`, a diagram keeps the messages that arrived before the part began.
+  /// With `keepingContext`, a diagram keeps the messages that arrived before the first step of
+  /// `part`.
   static func all(
     in part: ExportPlan.Part, of model: Model, _ options: ExportOptions, keepingContext: Bool
   ) -> [RecordedCluster] {
@@ -88,7 +91,8 @@ struct RecordedCluster {
     return (first...last).clamped(to: steps)
   }
 
-  /// The key to the request labels in the diagrams, with lines such as `A = alice: append x a`.
+  /// The legend of the letters that label requests in the diagrams, with lines such as `A = alice:
+  /// append x a`.
   var requestKey: [String] {
     let proposals: [Batch] = source.rows.diagramRows.compactMap { $0.message?.proposedBatch }
     let batches: [Digest: Batch] = Dictionary(proposals.map { ($0.digest, $0) }) { first, _ in first

@@ -11,11 +11,11 @@ struct RecordedDiagram {
   let tracks: [Track]
   /// The steps from the diagram's first message to the last change of any of its arrows.
   let steps: ClosedRange<Int>
-  /// The last step whose crashes and restarts the diagram shows, normally the step before the next
+  /// The diagram shows crashes and restarts up to this step, which is normally just before the next
   /// diagram begins.
   var lastShownStep: Int
-  /// The view of the diagram's subject or, if the subject has none, the view of the previous
-  /// diagram.
+  /// The view that the diagram belongs to; a diagram that is about no particular view takes the
+  /// previous diagram's view.
   let view: View
 
   init(_ diagram: MessageDiagram, in log: MessageLog, view: View, emptyAt step: Int) {
@@ -38,7 +38,8 @@ struct RecordedDiagram {
       || replicationProtocol == .paxos && wanted.epoch == 0 && view.epoch == wanted.numberInEpoch
   }
 
-  /// The step of the first message that is not a request; until then nothing has a sequence number.
+  /// The step at which ordering begins: that of the first message other than a client's request or
+  /// read.
   var proposalStep: Int {
     guard case .sequence = diagram.subject else { return steps.lowerBound }
     let first: Track? = tracks.first {

@@ -6,7 +6,8 @@ extension SequenceListing {
   /// Mermaid's default `maxTextSize`; a longer diagram is replaced by an error message.
   private static let mermaidCharacterLimit: Int = 50_000
 
-  /// A Mermaid `sequenceDiagram`, without the arrow types of recent versions.
+  /// Returns the source of a Mermaid `sequenceDiagram`, avoiding arrow types that only recent
+  /// Mermaid versions support.
   func mermaid() throws(ExportError) -> String {
     let head: [String] =
       [

@@ -7,7 +7,8 @@ extension SequenceListing {
   /// The height of a line of text in PlantUML's default font, rounded up.
   private static let linePixels: Int = 16
 
-  /// A PlantUML sequence diagram, with the copies of a broadcast in one row.
+  /// Returns the source of a PlantUML sequence diagram, in which the arrows of a broadcast share
+  /// one row.
   func plantUML() throws(ExportError) -> String {
     let titleLines: [String] = title.lines(ofAtMost: 60)
     let head: [String] =
@@ -51,7 +52,7 @@ extension SequenceListing {
         abs(
           (participants.firstIndex(of: copy.to) ?? 0) - (participants.firstIndex(of: sender) ?? 0))
       }
-      // Dashed lines in one row would fill each other's gaps.
+      // Give each dashed arrow its own row, because overlapping dashed lines would look solid.
       let rows: [[Copy]] =
         isDashed
         ? copies.map { [$0] }

@@ -4,20 +4,23 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// The rows of the Ladder tab for a range of steps, from which Mermaid and PlantUML are written.
+/// The messages and notes of a sequence diagram for a range of steps, which can be written as
+/// Mermaid or PlantUML.
 struct SequenceListing {
   enum Item {
-    /// A message with one copy per recipient; it is dashed if it is for a conflicting request.
+    /// A message to one or more recipients; its arrows are dashed if the message is for a
+    /// conflicting request.
     case message(from: Principal, copies: [Copy], label: String, isDashed: Bool)
     /// A note on one node's lifeline, or across all lifelines if the node is nil.
     case note(String, at: Principal?)
     case heading(String)
   }
 
+  /// The outcome of a message for one of its recipients.
   struct Copy {
     let to: Principal
     let ending: ArrowEnding
-    /// Whether this copy of the message was held back and later released.
+    /// Whether the message to this recipient was held back and later released.
     let wasHeld: Bool
 
     /// The text appended to the message's label to show the outcome, such as ` (lost)`.
@@ -27,7 +30,8 @@ struct SequenceListing {
     }
   }
 
-  /// A piece of the output, with its step and the size that it counts towards the renderer's limit.
+  /// A piece of the diagram's source text, with its step and its size (characters for Mermaid,
+  /// pixels for PlantUML).
   struct Entry {
     let step: Int
     let text: String
@@ -72,7 +76,8 @@ struct SequenceListing {
       let shown: [(arrow: MessageDiagram.Arrow, isRival: Bool)] = row.copies.compactMap {
         arrows[$0.id]
       }
-      // A copy that was altered on its way differs from the others.
+      // List each distinct content separately, because a broadcast may have been altered in transit
+      // for some recipients.
       for message in shown.map(\.arrow.message).uniqued() {
         let sameContent: [(arrow: MessageDiagram.Arrow, isRival: Bool)] = shown.filter {
           $0.arrow.message == message
@@ -101,8 +106,9 @@ struct SequenceListing {
     return items
   }
 
-  /// Returns the note for an event row, or nil for a message or a routine timer that the options
-  /// omit.
+  /// Returns the note that describes a row's event.
+  ///
+  /// The result is nil if the row is a message, or a routine timer that the options omit.
   private static func note(for row: SequenceDiagramRow, of cluster: RecordedCluster) -> String? {
     guard case .event(let kind) = row.content else { return nil }
     switch kind {
@@ -135,8 +141,8 @@ struct SequenceListing {
   func join(_ entries: [Entry], limit: Int, reason: (Int) -> String) throws(ExportError) -> String {
     let total: Int = entries.reduce(0) { $0 + $1.size }
     guard total > limit else { return entries.map(\.text).joined() }
-    // Suggest steps that fill only 80% of the limit, because a truncated run adds "(in flight)" to
-    // some labels.
+    // The error suggests a shorter range of steps. That range fills only 80% of the limit, because
+    // ending the run early adds "(in flight)" to some labels.
     var remainingSize: Int = limit * 4 / 5
     let excess: Entry? = entries.sorted { $0.step < $1.step }.first {
       remainingSize -= $0.size

@@ -2,7 +2,7 @@ internal import FileFormats
 package import Language
 package import Screens
 
-/// The lessons as web pages that link to each other, with an index.
+/// A static website with one page for each lesson, links between the lessons, and an index page.
 package struct CourseSite {
   package struct Entry {
     /// The name of the built-in lesson, which is safe in a URL.
@@ -42,7 +42,7 @@ package struct CourseSite {
     ).text
   }
 
-  /// The pages that forward links from the former names of lessons to the current ones.
+  /// The redirect pages that keep links to the former names of renamed lessons working.
   package var redirects: [(file: String, text: String)] {
     entries.compactMap { entry in
       guard let file = RenamedDemos.formerName(for: entry.file) else { return nil }

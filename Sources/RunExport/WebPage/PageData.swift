@@ -8,10 +8,10 @@ internal import Scenarios
 internal import Screens
 internal import Simulation
 
-/// Everything that the script of the web page shows, computed in advance.
+/// The precomputed data that the web page's script displays.
 ///
-/// Most texts, lines and cards recur, so each is stored once in a pool. The comment at the top of
-/// `page.js` describes the JSON.
+/// Most texts, styled lines and replica summaries (cards) recur, so each is stored once in a pool.
+/// The comment at the top of `page.js` describes the JSON.
 struct PageData {
   private var texts: Pool<String> = Pool()
   private var lines: Pool<[Span]> = Pool()
@@ -20,7 +20,10 @@ struct PageData {
   private var frames: [JSON] = []
   private var parts: [JSON] = []
 
-  /// A message with its display name, which can differ between branches because request labels do.
+  /// A message with its display name.
+  ///
+  /// The name includes the letter (A, B, …) that labels the request, and that letter can differ
+  /// between branches of the history.
   private struct Content: Hashable {
     let message: Message
     let name: String
@@ -36,7 +39,8 @@ struct PageData {
     ])
   }
 
-  /// Adds a part of the plan, with the messages in each cluster's diagrams.
+  /// Adds one exported range of steps: the name of its branch, and the messages in each cluster's
+  /// diagrams.
   mutating func addPart(branch: String, _ clusters: [RecordedCluster]) {
     let encodedClusters: [JSON] = clusters.map { cluster in
       let messages: [(String, JSON)] = cluster.diagrams.flatMap(\.tracks).map {

@@ -1,6 +1,7 @@
 internal import FileFormats
 
-/// Stores each distinct value once; the page refers to it by its index.
+/// A table that stores each distinct value once, so that the web page's JSON can refer to values by
+/// index.
 struct Pool<Value: Hashable> {
   private var indices: [Value: Int] = [:]
   private var encoded: [JSON] = []

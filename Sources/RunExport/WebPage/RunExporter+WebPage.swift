@@ -7,7 +7,7 @@ internal import PBFT
 internal import Screens
 internal import Simulation
 
-/// The run as one HTML file that needs no network.
+/// Exports a run as one self-contained HTML file.
 extension RunExporter {
   /// The maximum number of frames in a web page, which keeps the file to about 15 MB.
   private static let pageFrameLimit: Int = 20_000
@@ -47,7 +47,7 @@ extension RunExporter {
             + "</template>")
       }
     }
-    // Omit the stops outside the exported range of steps.
+    // Omit the lesson's pauses that fall outside the exported range of steps.
     let shown: Set<Int> = Set(plan.parts.flatMap(\.stops).map(\.index))
     let json: JSON = data.json(
       stops: stops.indices.map { shown.contains($0) ? stops[$0].json : .null })
@@ -67,7 +67,8 @@ extension RunExporter {
   private static func diagramTemplates(ofCluster index: Int, _ parts: [RecordedCluster]) -> [String]
   {
     let writer: SVGWriter = SVGWriter(isForWebPage: true)
-    // All diagrams have the same lines, so that the page keeps its layout.
+    // All diagrams show the same nodes, so that the page's layout stays fixed when the diagram
+    // changes.
     let lanes: [Principal] = parts.participants
     let panels: [[DiagramPanel]] = parts.map { part in
       (part.diagrams.isEmpty ? [part.emptyDiagram] : part.diagrams).map {

@@ -5,7 +5,7 @@ internal import Screens
 internal import Simulation
 
 extension StopSummary {
-  /// The stop as the script of the web page reads it.
+  /// The text, question and task of this pause in the lesson, as JSON for the web page's script.
   var json: JSON {
     .object([
       ("text", .string(text)), ("revealsAnswer", .bool(revealsAnswer)),

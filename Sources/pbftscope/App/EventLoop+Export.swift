@@ -4,7 +4,7 @@ internal import Screens
 internal import Simulation
 
 extension EventLoop {
-  /// Performs `:export`.
+  /// Runs the `:export` command, which writes the current run to `path`.
   mutating func export(to path: String, _ options: ExportOptions) {
     guard let format = options.format ?? ExportFormat(path: path) else {
       return model.showFileError("\(path): \(ExportFormat.extensionAdvice)")

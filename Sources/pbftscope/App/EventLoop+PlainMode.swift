@@ -9,16 +9,17 @@ extension EventLoop {
   /// The default screen size for a tab that is printed as text.
   private static let defaultScreenSize = Size(columns: 80, rows: 24)
 
-  /// A screen reader needs time to speak each progress report.
+  /// The interval between progress reports, which is long enough for a screen reader to speak each
+  /// report.
   private static let secondsBetweenReports: Double = 4
 
   /// Reads and answers input lines one at a time, until the user quits or the input ends.
   ///
-  /// This mode neither needs nor reconfigures a terminal, and shows a prompt only if stdin is one.
-  /// The `problems` with the settings are printed first.
+  /// This mode neither needs nor reconfigures a terminal, and shows a prompt only if stdin is a
+  /// terminal. `problems` lists the errors in the settings file, which are printed first.
   mutating func runPlainMode(reporting problems: [String] = []) throws {
-    // The first update announces an already solved exercise, so load the demos and set plain mode
-    // before it.
+    // The first model update may announce that an exercise is already solved, so the demo list and
+    // `isPlainMode` must be set before that update.
     loadDemoList()
     model.display.isPlainMode = true
     _ = model.update(.resize(Self.defaultScreenSize))
@@ -56,7 +57,8 @@ extension EventLoop {
     // Write the journal before printing, so that every answered command is saved however the
     // program ends.
     writeJournal()
-    // If Ctrl-C interrupted the command early, its output is short and is printed in full.
+    // Ctrl-C cuts the response short, unless it was pressed while the command ran and the response
+    // has at most 100 lines.
     let isShort = model.pending.isStopped() && responseLines.count <= 100
     for line in responseLines {
       if !isShort, model.pending.isStopped() {
@@ -74,7 +76,8 @@ extension EventLoop {
     return true
   }
 
-  /// Runs the search that a line has begun, if any; on a terminal it reports its progress now and then.
+  /// Completes the search that the last command started, if any, and periodically prints progress
+  /// if stdin is a terminal.
   private mutating func finishSearch(report: (String) -> Void) {
     guard model.isWorking else { return }
     let start: ContinuousClock.Instant = ContinuousClock.now
@@ -88,7 +91,7 @@ extension EventLoop {
       }, output: report)
   }
 
-  /// Performs the file operation, if any, that a line has asked for.
+  /// Performs the side effect of an input line, such as saving or opening a file.
   private mutating func perform(_ effect: UpdateEffect) {
     switch effect {
     case .save(let path): save(path)

@@ -16,7 +16,7 @@ struct EventLoop {
   /// The scenario on which the current session is based.
   private var scenario: Scenario
   private var journal: Journal?
-  /// The file that the program was started with; the demos are looked for beside it.
+  /// The file that the program was started with, whose folder is searched for demos.
   private let launchFile: String?
   /// The maximum number of steps in a history.
   let limit: Int
@@ -48,7 +48,7 @@ struct EventLoop {
     if let problem = solvedFile?.problem { self.model.showFileError(problem) }
   }
 
-  /// Runs the screen until the user quits; a signal that asks the program to quit ends the process.
+  /// Runs the full-screen interface until the user quits; a termination signal ends the process.
   mutating func run(_ preferences: ResolvedPreferences) throws {
     do throws(ConsoleError) {
       var console = try preferences.makeConsole()
@@ -71,7 +71,8 @@ struct EventLoop {
     }
   }
 
-  /// Loads the list of demos; reading them takes longer than drawing the first frame.
+  /// Loads the list of demos, which is a separate step because it takes longer than drawing the
+  /// first frame.
   mutating func loadDemoList() {
     model.library.demos = findDemos(beside: launchFile)
     model.openFile = launchFile.map { demoPath(of: $0, among: model.library.demos) }
@@ -93,7 +94,8 @@ struct EventLoop {
       console.present(draw(model, console.size), theme: model.preferences.theme)
       // After a failed journal write, wake up every second to retry, even without input.
       let retryInterval = journal?.problem == nil ? nil : 1_000
-      // Drawing is part of the interval, so that a slow build keeps the pace.
+      // Subtract the drawing time from the tick interval, so that slow drawing does not slow down
+      // playback.
       let drawingMicroseconds: Int = Int(frameStart.duration(to: .now) / .microseconds(1))
       let wait =
         model.tickInterval.map { max($0.microseconds - drawingMicroseconds, 0) / 1_000 }
@@ -126,7 +128,7 @@ struct EventLoop {
     return true
   }
 
-  /// Continues long work for some milliseconds; false if the user has quit.
+  /// Continues a long-running command for about `milliseconds`; returns false if the user has quit.
   private mutating func continueWork(for milliseconds: Int, on console: inout Console) -> Bool {
     guard model.isWorking else { return true }
     let start = workStart
@@ -162,7 +164,7 @@ struct EventLoop {
     return quitReason == nil
   }
 
-  /// Reads a file that may be long, showing the progress.
+  /// Loads a file, and shows a progress screen if loading takes long.
   private mutating func loadWithProgress(
     _ path: String, on console: inout Console, _ open: (inout EventLoop, SessionReadDriver) -> Void
   ) {
@@ -259,8 +261,9 @@ struct EventLoop {
     }
   }
 
-  /// Finishes the current session's journal, and returns a suffix for the next notice on whether it
-  /// was saved.
+  /// Finishes the current session's autosave journal.
+  ///
+  /// Returns text to append to the next notice, which says whether the session was saved.
   private mutating func closeJournal() -> String {
     _ = journal?.record(model, isLast: true)
     if let journal { model.library.isAutosaved = journal.problem == nil }
@@ -269,10 +272,11 @@ struct EventLoop {
       ? "; the previous session is saved (pbftscope resume --list)" : ""
   }
 
-  /// Replaces the current session with the contents of a file, and returns the autosave note and
-  /// replay report.
+  /// Replaces the current session with the contents of a file.
   ///
-  /// If the file cannot be loaded, it shows an error, keeps the current session and returns nil.
+  /// Returns a note on whether the previous session was autosaved, and a report on replaying the
+  /// file. If the file cannot be loaded, the method shows an error, keeps the current session and
+  /// returns nil.
   private mutating func replaceSession(
     _ path: String, toLine line: Int?, by read: SessionReadDriver
   ) -> (autosaveNote: String, report: ReplayReport)? {
@@ -286,8 +290,8 @@ struct EventLoop {
       }
       let autosaveNote = closeJournal()
       show(opened, from: path)
-      // Saving may overwrite the file only if it is a session that was loaded in full, never a
-      // plain scenario.
+      // A later save may overwrite this file only if the file is a saved session (not a scenario)
+      // and was loaded in full.
       overwritableFiles = opened.canResaveLosslessly && line == nil ? file : OverwritableFiles()
       return (autosaveNote, opened.report)
     } catch {
@@ -296,7 +300,7 @@ struct EventLoop {
     }
   }
 
-  /// Shows another scenario or session, with a journal of its own.
+  /// Switches to a newly opened scenario or session, and starts a new autosave journal for it.
   private mutating func show(_ opened: SessionFile.Opened, from file: String?) {
     model.open(opened.history, opened.lesson)
     model.openFile = file.map { demoPath(of: $0, among: model.library.demos) }

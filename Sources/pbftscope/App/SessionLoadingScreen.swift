@@ -6,8 +6,8 @@ internal import Screens
 internal import Simulation
 internal import Terminal
 
-/// The milliseconds that work may take before the screen shows progress and polls for keys; too
-/// short for a user to notice.
+/// How long a command may run before the screen shows progress and polls for keys; too short for a
+/// user to notice.
 let progressDelay = 100
 /// The milliseconds of work between two screen updates while progress is shown.
 let frameTime = 25
@@ -29,7 +29,8 @@ enum SessionLoadingScreen {
     case quit(QuitReason)
   }
 
-  /// Reads for some milliseconds; returns whether it has reached the end.
+  /// Reads the session for about `milliseconds`, and returns whether the whole session has been
+  /// read.
   static func read(
     _ reader: inout SessionReader, for milliseconds: Int
   ) throws(SessionProblem) -> Bool {

@@ -3,9 +3,10 @@ internal import PBFT
 internal import Search
 internal import Simulation
 
-/// Benchmarks for the speed and the results of `search`.
+/// Benchmarks for how fast the `search` command runs, and which attacks it finds.
 extension Bench {
-  /// The rules that, if disabled singly, allow a fork: correct replicas execute different requests.
+  /// The protocol rules that each prevent a fork: with any one of them disabled, correct replicas
+  /// can execute different requests.
   private static let forkingRules: [Rule] = [
     .proofsInViewChange, .committed, .active, .highestView, .durablePrepared, .durablePrePrepared,
     .durableView, .onePrePrepare, .prepared, .newViewQuorum, .newViewComputed, .notFromPrimary,
@@ -18,8 +19,9 @@ extension Bench {
     try measureOtherRules("\(name)-rules")
   }
 
-  /// Measures the time to find and minimise a fork with one rule disabled, using five seeds per
-  /// rule.
+  /// Measures the time to find and minimise an attack that makes correct replicas diverge.
+  ///
+  /// Each search disables one rule, and each rule is tried with five seeds.
   private func measureForks(_ name: String) throws {
     guard isWanted(name) else { return }
     var (times, moves): ([Double], [Int]) = ([], [])
@@ -40,10 +42,10 @@ extension Bench {
     )
   }
 
-  /// Measures attack plans tried per second with all rules enabled, using one and two jobs
-  /// alternately.
+  /// Measures how many candidate attacks the search tries per second with all rules enabled, with
+  /// one and with two parallel jobs.
   ///
-  /// It also reports the memory growth over 100,000 further plans.
+  /// It also reports the memory growth over 100,000 further candidates.
   private func measurePlanRate(_ name: String) throws {
     guard isWanted(name) else { return }
     func rate(plans: Int, jobs: Int) throws -> Double {
@@ -68,10 +70,10 @@ extension Bench {
         + "\"memoryGrowth\":\((MemoryUsage.resident ?? 0) - before)")
   }
 
-  /// Reports, for each remaining rule, whether a search finds the violation that the rule's demo
-  /// expects.
+  /// Reports, for each rule outside `forkingRules`, whether a search finds the violation that the
+  /// rule's demo expects.
   ///
-  /// The search starts from the demo's configuration alone.
+  /// The search uses the demo's configuration, but none of its commands.
   private func measureOtherRules(_ name: String) throws {
     guard isWanted(name) else { return }
     for rule in Rule.allCases where !Self.forkingRules.contains(rule) {

@@ -9,8 +9,10 @@ extension Bench {
     let bytes: Int
   }
 
-  /// Measures the export of built-in lessons of up to 1,000 steps, and of a primary crash in
-  /// several clusters.
+  /// Measures web page exports of the built-in lessons that have at most 1,000 steps.
+  ///
+  /// It also exports a run with a primary crash, for several run lengths, cluster sizes and
+  /// protocols.
   func measureExport(_ name: String) throws {
     if isWanted("\(name)-lessons") {
       let costs: [PageCost] = try BuiltInScenario.lessons.map { try pageCost(of: $0.text) }
@@ -35,7 +37,7 @@ extension Bench {
     }
   }
 
-  /// Plays and exports a scenario three times, and returns the cost of the median run.
+  /// Plays and exports a scenario three times, and returns the measurement with the median time.
   private func pageCost(of text: String) throws -> PageCost {
     let costs: [PageCost] = try (0..<3).map { _ in
       let start: ContinuousClock.Instant = ContinuousClock.now

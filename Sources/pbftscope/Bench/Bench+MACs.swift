@@ -1,7 +1,7 @@
 internal import PBFT
 internal import Simulation
 
-/// A benchmark that compares real MACs with real signatures.
+/// A benchmark that compares MACs with signatures, both using real cryptography.
 extension Bench {
   /// Prints deliveries per second with MACs and with signatures, and their ratio, from medians of
   /// five alternating runs.

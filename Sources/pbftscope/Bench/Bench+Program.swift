@@ -22,10 +22,11 @@ extension Bench {
     #endif
   }
 
-  /// Measures the CPU use of the program over five seconds, first paused and then running.
+  /// Measures the program's CPU use over five seconds, first with the simulation paused and then
+  /// with it running.
   ///
-  /// The running figures are for normal speed under load, at 30 frames per second, on the Cluster,
-  /// Network and Diagram tabs.
+  /// The simulation runs under load at normal speed and 30 frames per second, and is measured on
+  /// the Cluster, Network and Diagram tabs.
   func measureIdle(_ name: String) throws {
     guard isWanted(name) else { return }
     #if os(Linux)

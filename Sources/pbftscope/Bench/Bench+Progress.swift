@@ -2,10 +2,10 @@ internal import Evidence
 internal import PBFT
 internal import Simulation
 
-/// A benchmark for explaining why requests make no progress.
+/// A benchmark of the diagnostics that explain why a request is not making progress.
 extension Bench {
-  /// Measures the milliseconds per step to explain every waiting request and every phase that a
-  /// slot has not reached.
+  /// Measures the milliseconds per step needed to explain why each request and each sequence number
+  /// is waiting.
   ///
   /// The cluster is under load, with a crashed primary and 33% message loss.
   func measureProgress(_ name: String) throws {

@@ -19,8 +19,8 @@ extension Bench {
     }
   }
 
-  /// Measures the drawing of one tab and the key handling before it, which may compute what the tab
-  /// shows.
+  /// Measures the time to draw one tab, and the time to handle the preceding key press, which may
+  /// compute the tab's contents.
   private func measureFrame(_ name: String, _ model: Model, _ tab: Tab) {
     var model = model
     let size = Size(columns: 200, rows: 60)
@@ -28,7 +28,8 @@ extension Bench {
     model.finishHistoryScans()
     var (drawTimes, updateTimes): ([Double], [Double]) = ([], [])
     var cells = 0
-    // On these tabs, `l` would search the list.
+    // The `l` key steps forward, except on the Rules and Start tabs, where it searches the list;
+    // use the right arrow there.
     let step: Key = tab == .rules || tab == .start ? .right : .character("l")
     for _ in 0..<frames {
       let before = ContinuousClock.now

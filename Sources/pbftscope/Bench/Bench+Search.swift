@@ -7,7 +7,8 @@ extension Bench {
   /// Measures the microseconds to copy a simulation and deliver one of its twelve in-flight
   /// messages.
   ///
-  /// It also measures the extra cost of computing the search key after each delivery.
+  /// It also measures the extra time to compute the `SearchKey` by which a search recognises states
+  /// that it has already visited.
   func measureBranching(_ name: String) throws {
     let (deliveryName, searchKeyName) = ("\(name)-deliver", "\(name)-situation")
     guard isWanted(deliveryName) || isWanted(searchKeyName) else { return }

@@ -6,8 +6,9 @@ internal import Simulation
 
 /// Benchmarks for the autosave journal and for session files.
 extension Bench {
-  /// Measures the microseconds per journal write, during automatic playback and after key presses,
-  /// which sync to disk.
+  /// Measures the microseconds per journal write, during automatic playback and after key presses.
+  ///
+  /// A write after a key press is also synced to disk.
   func measureJournal(_ name: String) throws {
     guard isWanted(name) else { return }
     let scratch = try ScratchFolder()

@@ -6,8 +6,11 @@ internal import Simulation
 extension Bench {
   /// Measures the milliseconds that queries over a long history take.
   ///
-  /// The queries are `back until` with no match and with a match 1,000 steps ago, a search for the
-  /// previous violation, the look-up of one message, and the timeline marks of every step.
+  /// The queries are:
+  /// - `back until`, once with no match and once with a match 1,000 steps ago;
+  /// - finding the previous invariant violation;
+  /// - looking up one message;
+  /// - reading the event flags that the timeline shows for each step.
   func measureHistoryQueries(_ name: String) throws {
     guard isWanted(name) else { return }
     var history = try Self.history(.ideal, steps).history
@@ -28,7 +31,8 @@ extension Bench {
       let isFound = (try? history.perform(TimeCommand.previous(.violation))) != nil
       precondition(!isFound)
     }
-    // Look up about 200 messages from the end of the history, and report the slowest look-up.
+    // With the history at its last step, look up about 200 evenly spaced messages, and report the
+    // slowest look-up.
     var slowest = 0.0
     let sent = history.world.copiesSent
     for id in stride(from: 1, through: sent, by: max(sent / 200, 1)) {

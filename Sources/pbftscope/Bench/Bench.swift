@@ -61,8 +61,10 @@ struct Bench: ParsableCommand {
 
   // MARK: The engine
 
-  /// Measures deliveries per second with K = 100, L = 200, two keys and ten clients that each keep
-  /// one request pending.
+  /// Measures message deliveries per second.
+  ///
+  /// The run uses checkpoint interval K = 100, log size L = 200, two keys in the key-value store,
+  /// and ten clients that each keep one request pending.
   private func measureEngine(
     _ name: String, _ scheme: Scheme, observing: World.Records, _ requests: Int,
     of protocol: ReplicationProtocol = .pbft
@@ -80,8 +82,9 @@ struct Bench: ParsableCommand {
     )
   }
 
-  /// Measures the nanoseconds that invariant checking adds to a delivery, using the best of five
-  /// runs with and without.
+  /// Measures the nanoseconds that invariant checking adds to a delivery.
+  ///
+  /// It compares the fastest of five runs with checking to the fastest of five runs without.
   private func measureInvariantChecker(_ name: String, _ requests: Int) {
     guard isWanted(name) else { return }
     func run(_ records: World.Records) -> Double {
@@ -190,7 +193,7 @@ struct Bench: ParsableCommand {
     Swift.print("{\"figure\":\"\(name)\",\"value\":\(rounded(figure)),\"unit\":\"\(unit)\"\(rest)}")
   }
 
-  /// Prints the median of some measurements as the figure, followed by the worst of them.
+  /// Prints a JSON line with the median of `times` as its value and their maximum as `worst`.
   static func print(_ name: String, medianOf times: [Double], _ unit: String, extraFields: String) {
     print(
       name, median(times), unit,

@@ -4,7 +4,7 @@ internal import Screens
 
 /// A scenario that is embedded in the executable, so that it can be opened from any folder.
 ///
-/// The build puts the files under `demos` into `Embedded`.
+/// The build copies every file of the `demos` folder into `Embedded.files`.
 struct BuiltInScenario {
   /// The file's path relative to `demos`, such as `2-primary-crash.pbft` or `rules/committed.pbft`.
   let file: String
@@ -83,15 +83,17 @@ extension String {
   }
 }
 
-/// Returns `path`, or the path of the renamed demo if only that file exists.
+/// Returns `path`, unless that file is missing and names a renamed demo whose file exists under its
+/// current name.
 func followingDemoRename(_ path: String) -> String {
   [path, RenamedDemos.currentName(for: path)].first { access($0, F_OK) == 0 } ?? path
 }
 
-/// The path of a scenario that the user names: a file by its path, or a demo by its name or number.
+/// Returns the path of a scenario that the user names: a file by its path, or a demo by its name or
+/// number.
 ///
-/// A file takes precedence over a built-in scenario, and a file in the current folder or in `demos`
-/// can be abbreviated in the same way. A former demo name also finds a file with the current name.
+/// A file takes precedence over a built-in scenario. The `.pbft` extension and a leading `demos/`
+/// can be omitted. A demo's former name also finds the file with its current name.
 func resolveScenarioPath(_ name: String) -> String {
   let files: [String] = [name, RenamedDemos.currentName(for: name)].flatMap {
     [$0, $0 + scenarioExtension, "demos/\($0)\(scenarioExtension)"]

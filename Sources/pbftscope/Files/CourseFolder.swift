@@ -8,7 +8,8 @@ struct CourseFolder {
 
   /// Writes a page for each lesson, the index and the redirects; returns the number of lessons.
   ///
-  /// Nothing is written until every page is ready and every name is known to be free to use.
+  /// Nothing is written until every page has been generated and it is known that only earlier
+  /// exports or empty files would be overwritten.
   func write(_ options: ExportOptions) throws -> Int {
     let site: CourseSite = CourseSite(
       try BuiltInScenario.lessons.map {

@@ -10,7 +10,7 @@ func runName(of path: String) -> String {
 }
 
 extension RunExporter {
-  /// Plays a scenario that is part of the program, and so must not fail.
+  /// Plays a built-in scenario and creates an exporter for the run; throws if the scenario fails.
   init(playing scenario: Scenario, name: String, options: ExportOptions) throws {
     var model: Model = Model(history: History(scenario.configuration), lesson: Lesson(scenario))
     if let problem = model.playLesson() { throw fail("\(name): \(problem)") }

@@ -8,11 +8,11 @@ final class InputFile {
   private let descriptor: Int32
   /// The file's size in bytes, or 0 for a pipe.
   private var size: Int = 0
-  /// Bytes that `beginning()` has read and `nextPiece()` has not returned yet.
+  /// Bytes that `peekStart()` has read and `nextChunk()` has not returned yet.
   private var peeked: [UInt8] = []
 
   private static let pieceLength: Int = 1 << 16
-  /// The number of bytes that `beginning()` reads, which is enough to distinguish a trace from a
+  /// The number of bytes that `peekStart()` returns, which is enough to distinguish a trace from a
   /// scenario.
   private static let beginningLength: Int = 1_000
 
@@ -54,7 +54,7 @@ final class InputFile {
     return peeked.isEmpty ? try readPiece() : peeked
   }
 
-  /// The whole text of a scenario or session.
+  /// Reads and decodes the whole file, which must be a scenario or a saved session.
   func text() throws(FileError) -> String {
     if let kind = FileKind(try beginning()) {
       throw kind.wrongKindError(name, expected: "a scenario")

@@ -20,7 +20,8 @@ final class LineReader {
     try nextLine().map { String(decoding: $0, as: UTF8.self) }
   }
 
-  /// The UTF-8 of the next line of a trace, skipping blank lines and Markdown fences.
+  /// Returns the next line of a trace as UTF-8 bytes, skipping blank lines and Markdown code
+  /// fences.
   func next() throws -> [UInt8]? {
     var blankLines: Int = 0
     while let line = try nextLine() {

@@ -33,14 +33,14 @@ struct LineWriter {
     }
   }
 
-  /// Writes lines to stdout and finishes.
+  /// Writes lines to stdout and flushes them; throws if a write fails.
   static func print(_ lines: [String]) throws(FileError) {
     var output: LineWriter = LineWriter()
     for line in lines { output.write(line) }
     try output.finish()
   }
 
-  /// Writes a text to stdout, adds a line break and finishes.
+  /// Writes a text and a final line break to stdout and flushes them; throws if a write fails.
   static func print(text: some StringProtocol) throws(FileError) {
     try print(text.split(separator: "\n", omittingEmptySubsequences: false).map { String($0) })
   }

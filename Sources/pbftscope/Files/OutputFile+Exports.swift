@@ -12,7 +12,7 @@ extension OutputFile {
     throw FileError("\(path): this is a scenario or a session; choose another name")
   }
 
-  /// Refuses to replace anything but an earlier export.
+  /// Throws if a file exists at `path`, unless the file is empty or is an earlier export.
   static func requireFreeOrExported(_ path: String) throws(FileError) {
     var status: stat = stat()
     guard stat(path, &status) == 0 else { return }
@@ -25,11 +25,13 @@ extension OutputFile {
     }
   }
 
-  /// Whether one of the first lines that are not comments is a line of a scenario.
+  /// Returns whether any of the file's first three lines, ignoring blank lines and comments, parses
+  /// as part of a scenario.
   private static func beginsAsScenario(_ path: String) -> Bool {
     let bytes: [UInt8] = readPiece(of: path, from: 0, count: 100_000) ?? []
     let text: String = (try? DecodedText(bytes).text) ?? String(decoding: bytes, as: UTF8.self)
-    // The added command lets a line such as `world n=4` parse alone.
+    // Append a `step` command, because a configuration line such as `world n=4` does not parse as a
+    // scenario by itself.
     return !isExport(bytes)
       && TextLines(text).filter { !TextLines.isBlank($0) }.prefix(3).contains {
         (try? Scenario(parsing: $0 + "\nstep")) != nil

@@ -18,7 +18,8 @@ final class OutputFile {
   /// Whether the destination did not exist when this file was opened.
   private let isNew: Bool
 
-  /// Opens a file that will replace any file at `path`, unless that is one of the `inputs`.
+  /// Opens `path` for writing, replacing any existing file; throws if that file is one of the
+  /// `inputs`.
   ///
   /// A `.pbft` file can be created or replaced only if `isSession` is true.
   init(
@@ -175,11 +176,11 @@ final class OutputFile {
 
 /// Creates new files without ever overwriting an existing one.
 extension OutputFile {
-  /// Writes each text to a new file named `name` plus the text's extension, and returns the file
-  /// names.
+  /// Writes each text to a new file named `name` plus the extension paired with that text, and
+  /// returns the file names.
   ///
   /// If any of the names is taken, a number is added to all of them. Either all files are written
-  /// or none. Signals are delayed meanwhile, so that no empty file is left behind.
+  /// or none. Signals are blocked during the call, so that no empty file is left behind.
   static func create(
     _ name: String, in folder: String, _ texts: [(ending: String, text: String)]
   ) throws(FileError) -> [String] {

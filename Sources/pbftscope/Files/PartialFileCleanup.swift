@@ -5,7 +5,7 @@ enum PartialFileCleanup {
   private static let signals: [Int32] = [SIGHUP, SIGINT, SIGQUIT, SIGPIPE, SIGTERM]
   private nonisolated(unsafe) static var path: UnsafeMutablePointer<CChar>?
 
-  /// Creates a file that a signal will delete, and returns its descriptor.
+  /// Creates a file that is deleted if a signal ends the program, and returns its descriptor.
   ///
   /// Like `open`, it returns -1 and sets `errno` if the file exists or cannot be created.
   static func create(_ name: String) -> Int32 {
@@ -29,9 +29,9 @@ enum PartialFileCleanup {
     return try body()
   }
 
-  /// Stores the path and installs the signal handlers that delete it.
+  /// Stores a file's path and installs the signal handlers that delete the file.
   ///
-  /// The signals must be blocked, because existing handlers are briefly replaced.
+  /// The caller must have blocked the signals, because existing handlers are briefly replaced.
   private static func remember(_ name: String) {
     forget()
     path = strdup(name)

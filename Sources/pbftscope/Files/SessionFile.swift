@@ -13,14 +13,15 @@ enum SessionFile {
     /// The scenario, which may consist of just a cluster configuration.
     let scenario: Scenario
     let lesson: Lesson?
-    /// The recorded part of the file that follows the scenario; nil for a plain scenario.
+    /// The recorded user actions that follow the scenario in a session file; nil if the file holds
+    /// only a scenario.
     let session: Session?
     /// Whether saving this session over its file would lose none of the file's contents.
     let canResaveLosslessly: Bool
     let report: ReplayReport
 
-    /// Creates a new session from an initial history and an optional scenario, with no recorded
-    /// part.
+    /// Creates a run from an initial history and an optional scenario, with no recorded user
+    /// actions.
     init(_ history: History, _ scenario: Scenario? = nil) {
       self.history = history
       self.scenario = scenario ?? Scenario(configuration: history.world.configuration, lines: [])
@@ -38,8 +39,9 @@ enum SessionFile {
         session != nil && session?.ignoredLine == nil && !loaded.hasComments
         && loaded.report.matches
       report = loaded.report
-      // If a reached stop is missing, the lesson continues from the stop before the gap. A session
-      // that began without a scenario has no lesson.
+      // The file lists the numbered pauses that the lesson has reached. If a number is missing, the
+      // lesson resumes from the pause before that gap. A session that began without a scenario has
+      // no lesson.
       let reached = loaded.reachedStops.enumerated().prefix { $0.element.number == $0.offset + 1 }
       lesson =
         scenario.lines.isEmpty ? nil : Lesson(scenario, reachedStops: reached.map(\.element.moment))
@@ -60,8 +62,9 @@ enum SessionFile {
 
   /// Loads a scenario or session from a file.
   ///
-  /// If only the start of the file is valid, the error suggests the command that
-  /// `partialLoadCommand` returns for the line at which to stop.
+  /// If only the start of the file is valid, the error suggests a command that loads just that
+  /// part. `partialLoadCommand` builds this command from the number of the first line that cannot
+  /// be loaded.
   static func load(
     _ path: String, text: String? = nil, limit: Int, toLine line: Int?,
     by read: SessionReadDriver = readAtOnce,
@@ -117,7 +120,7 @@ enum SessionFile {
 }
 
 extension Model {
-  /// The reached stops of the lesson, for the session file.
+  /// The points at which the lesson has paused so far, in the form that a session file stores.
   var reachedStops: [ReachedStop] {
     (lesson?.reachedMoments ?? []).enumerated().map { ReachedStop($0.offset + 1, $0.element) }
   }

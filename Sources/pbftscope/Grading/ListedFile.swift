@@ -11,7 +11,7 @@ struct ListedFile: Sendable {
   let bytes: [UInt8]
   let kind: Kind
   let identity: FileIdentity?
-  /// The path for reports, on one line.
+  /// The path as shown in reports, with control characters escaped.
   let path: String
   /// The last part of the path.
   let name: String
@@ -44,7 +44,7 @@ struct ListedFile: Sendable {
 
   /// Returns the files that a command-line argument refers to.
   ///
-  /// There can be several, because different names that are not valid UTF-8 can decode to the same
+  /// There can be several: if two arguments are not valid UTF-8, they can decode to the same
   /// string.
   static func named(by argument: String) -> [ListedFile] {
     let file: ListedFile = ListedFile(Array(argument.utf8), followingLink: true)
@@ -77,7 +77,7 @@ struct ListedFile: Sendable {
     return names.sorted { $0.lexicographicallyPrecedes($1) }.map { ListedFile(prefix + $0) }
   }
 
-  /// The bytes of a regular file.
+  /// Reads all bytes of a regular file; throws if the file is larger than `limit` bytes.
   func read(atMost limit: Int) throws(FileError) -> [UInt8] {
     let unreadable: FileError = FileError("the file cannot be read; check its permissions")
     let descriptor: Int32 = Self.withPath(bytes) { open($0, O_RDONLY | O_CLOEXEC | O_NONBLOCK) }
@@ -126,7 +126,7 @@ struct FileIdentity: Hashable, Sendable {
   }
 }
 
-/// Infers a file's purpose and its student from the file's name.
+/// Uses a file's name to infer what the file is for and which student submitted it.
 extension ListedFile {
   /// Splits a file name into its stem and extension; an unknown long suffix, as in `anna.meier`, is
   /// not an extension.
@@ -135,7 +135,8 @@ extension ListedFile {
     guard parts.count > 1, !parts[0].isEmpty, case let last = parts.removeLast().lowercased(),
       last.count <= 4 || longExtensions.contains(last)
     else { return (name, "") }
-    // Editors that hide extensions produce `anna.pbft.txt`.
+    // Also drop a second extension: editors that hide extensions produce names such as
+    // `anna.pbft.txt`.
     if parts.count > 1, ["txt", "pbft", "tar"].contains(parts[parts.count - 1].lowercased()) {
       parts.removeLast()
     }
@@ -152,7 +153,8 @@ extension ListedFile {
       || ["__macosx", "thumbs.db", "desktop.ini"].contains(name.lowercased())
   }
 
-  /// Whether this file usually accompanies submissions without being one, such as a README.
+  /// Whether this is a file, such as a README, that often comes with a submission but is not the
+  /// student's answer.
   var isAccompanying: Bool {
     kind == .file
       && (["readme", "license", "licence", "makefile"].contains(stem.lowercased())

@@ -1,20 +1,21 @@
 internal import Language
 
-/// Gives each student's result a file of its own in one folder.
+/// Chooses a unique file name for each student's grading result within one folder.
 struct ResultNames {
   private let folder: String
   /// The name that each result should have, without `.json`.
   private let preferredNames: [String]
   private let reserved: Set<String>
-  /// The files written so far, compared by identity because some file systems ignore case.
+  /// The files written so far, compared by device and inode because some file systems ignore case
+  /// in names.
   private var written: Set<FileIdentity> = []
 
   /// The maximum length of a name, which leaves room for a number and `.json` within the 255 bytes
   /// of a file name.
   private static let maxNameBytes: Int = 240
 
-  /// Names each result after its submission's label, or after its student if the label is not
-  /// unique.
+  /// Names each result after the submitted file (`labels`), or after the student if several files
+  /// have that label.
   init(in folder: String, labels: [String], students: [String]) {
     var counts: [String: Int] = [:]
     for label in labels { counts[label, default: 0] += 1 }

@@ -3,7 +3,8 @@ struct Roster {
   private(set) var students: [Student] = []
   /// Warnings about skipped or oddly named files, one line each.
   private(set) var notes: [String] = []
-  /// The exercise and the output, which may be among the submissions.
+  /// The exercise file and the grader's output, which are skipped if they are found among the
+  /// submissions.
   private let ignoredFiles: Set<FileIdentity>
 
   init(_ arguments: [String], ignoring ownPaths: [String]) throws {
@@ -82,7 +83,10 @@ struct Roster {
     return kept
   }
 
-  /// Makes one student of each entry, or of all entries that Canvas or Moodle named after the same person.
+  /// Groups the entries by student.
+  ///
+  /// Entries that Canvas or Moodle named after the same person belong to one student; every other
+  /// entry is a separate student.
   private mutating func group(_ entries: [ListedFile], _ folderArguments: Set<[UInt8]>) {
     // A name counts as a Canvas name only if its upload number is unique. This keeps
     // `week_10_2024_anna` and `week_10_2024_bob` from being grouped as one student.

@@ -5,12 +5,13 @@ internal import Teaching
 struct Student: Sendable {
   struct File: Sendable {
     let entry: ListedFile
-    /// The file's subfolders and stem joined by hyphens, as in `anna-answer`; used for the seed and
-    /// the result's name.
+    /// The file's folder names and stem joined by hyphens, as in `anna-answer`.
+    ///
+    /// The label determines the student's random seed and the name of the result file.
     let label: String
   }
 
-  /// The file chosen for grading, with notes on the files that were not.
+  /// The file chosen for grading, with notes on the student's other files.
   struct Choice: Sendable {
     let submission: Submission
     let resemblance: Exercise.Resemblance
@@ -66,14 +67,15 @@ struct Student: Sendable {
     notes.append("\(entry.path): not graded, because \(reason)")
   }
 
-  /// Takes the first file that looks like an answer, so that handing in many attempts gains nothing.
+  /// Chooses the first file that looks like an answer, so that a student gains nothing by
+  /// submitting many attempts.
   func choose(for exercise: Exercise) -> Choice {
     var best: (file: File, submission: Submission, resemblance: Exercise.Resemblance)?
     for file in files.filter({ !$0.entry.isAccompanying }) + files.filter(\.entry.isAccompanying) {
       let submission: Submission = Self.read(file.entry, for: exercise)
       var resemblance: Exercise.Resemblance = exercise.resemblance(of: submission)
-      // Rank a README lowest, because the error for an unreadable `answer.docx` helps the student
-      // more.
+      // Rank a README or similar file lowest. If the only other file is an unreadable
+      // `answer.docx`, an error about that file helps the student more.
       if file.entry.isAccompanying, resemblance != .answer { resemblance = .unreadable }
       if best.map({ resemblance > $0.resemblance }) ?? true {
         best = (file, submission, resemblance)

@@ -46,7 +46,7 @@ struct Journal {
     restart(with: model, from: opened)
   }
 
-  /// A journal that appends to the file from which a session was read.
+  /// Creates a journal that appends to the file from which the session was read.
   init(
     of model: Model, on scenario: Scenario, continuing session: Session, in file: JournalFile,
     _ folder: StateFolder
@@ -58,7 +58,8 @@ struct Journal {
       continuing: session, model.history, reached: model.reachedStops, program: PBFTScope.version)
   }
 
-  /// Begins a new journal: another session has replaced this one, whose journal stays as it is.
+  /// Starts a new journal for a newly opened session, and leaves the previous session's file
+  /// unchanged.
   mutating func restart(with model: Model, from opened: SessionFile.Opened) {
     scenario = opened.scenario
     startNewFile()
@@ -71,10 +72,10 @@ struct Journal {
     beginning = writer.beginning(scenario, program: PBFTScope.version)
   }
 
-  /// Whether the user has done anything, and the journal holds all of it.
+  /// Whether the journal file exists and holds every change so far; false before the first change.
   var isFullySaved: Bool { file != nil && pendingLines.isEmpty }
 
-  /// The lines for everything done since the last call.
+  /// Returns the journal lines for everything that happened since the last call.
   private mutating func lines(_ model: Model) -> [String] {
     writer.lines(model.history, reached: model.reachedStops)
   }
@@ -83,10 +84,11 @@ struct Journal {
     lines.map { $0 + "\n" }.joined()
   }
 
-  /// Appends all changes since the last call, and returns any change in whether writing works.
+  /// Appends the model's new changes to the journal, and returns a value only if writing starts to
+  /// fail or recovers.
   ///
-  /// After a failure the lines are kept and retried once a second and on the last call, since a
-  /// full disk may soon have space again.
+  /// After a failure the lines are kept, since a full disk may soon have space again. The write is
+  /// retried once a second, and when `isLast` is true.
   mutating func record(_ model: Model, isLast: Bool = false) -> StatusChange? {
     if file?.isDeleted == true {
       // The file was deleted, so write the whole session to a new one.
@@ -117,7 +119,8 @@ struct Journal {
       do throws(FileError) {
         try file.append((beginning ?? "") + Self.text(lines))
       } catch {
-        // Delete the empty file, or it would displace an older journal that can be resumed.
+        // Delete the empty file. Only the newest journals are kept, so it could push out an older
+        // one that can be resumed.
         file.remove()
         throw error
       }

@@ -8,9 +8,9 @@ struct RecoveredSession {
   let opened: SessionFile.Opened
   /// Warnings about a damaged last line or a replay that differs from the recording.
   let warnings: [String]
-  /// Whether new steps can be appended.
+  /// Whether new steps can be appended to the session's file.
   ///
-  /// If not, the file stays as it is and they go into a new journal.
+  /// If not, the file is left unchanged and the steps go into a new journal.
   let isAppendable: Bool
 
   init(of file: JournalFile, limit: Int, by read: SessionReadDriver = readAtOnce) throws(FileError)
@@ -26,7 +26,8 @@ struct RecoveredSession {
       var reader: SessionReader = SessionReader(decoded.text, limit: limit)
       loaded = try read(&reader) ? reader.loaded : nil
     } catch {
-      // A power cut can damage the last line and still keep its line break.
+      // Tolerate a syntax error in the last line, because a power cut can corrupt that line yet
+      // leave its line break intact.
       guard let validPart = error.loaded, error.column != nil,
         error.line == decoded.text.utf8.count(where: { $0 == 0x0A })
       else {

@@ -7,8 +7,8 @@ struct SolvedFile {
   private let path: String
   /// The solved exercises that were last read from the file or passed to `save`.
   private var stored: SolvedExercises
-  /// The reason why the file must not be overwritten, such as a newer format version; nil if it may
-  /// be.
+  /// The reason why the file must not be overwritten, such as a newer format version; nil if
+  /// overwriting is safe.
   private(set) var problem: String?
 
   private static let version = 1

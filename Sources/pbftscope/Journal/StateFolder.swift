@@ -1,8 +1,8 @@
 internal import Language
 internal import Platform
 
-/// The folder in which running sessions are journalled: `pbftscope` in the state directory of the XDG base
-/// directory specification.
+/// The folder that holds the autosave journals: `$XDG_STATE_HOME/pbftscope`, or
+/// `~/.local/state/pbftscope`.
 struct StateFolder {
   let path: String
 
@@ -54,8 +54,8 @@ struct StateFolder {
     let names = (try? FileManager.default.contentsOfDirectory(atPath: path)) ?? []
     return names.filter(Self.isJournal).sorted().compactMap { name in
       var status = stat()
-      // Skip anything but regular files, such as links, which the program never creates as
-      // journals.
+      // Skip links and other special files, because the program creates journals only as regular
+      // files.
       guard lstat("\(path)/\(name)", &status) == 0, status.st_mode & S_IFMT == S_IFREG else {
         return nil
       }
@@ -92,7 +92,8 @@ struct StateFolder {
     return file
   }
 
-  /// Removes all but the newest journals, except those that a running program holds.
+  /// Deletes all but the newest `maxJournals` journals; a journal that a running program has locked
+  /// is kept.
   func prune() {
     for entry in entries.dropFirst(Self.maxJournals) {
       guard let file = try? JournalFile(appendingTo: entry.path) else { continue }
@@ -136,7 +137,8 @@ extension StateFolder.Entry {
     else { return "unreadable: permission denied" }
     let lines = ((try? DecodedText(head).text) ?? "").split(
       separator: "\n", omittingEmptySubsequences: false)
-    // A scenario that is longer than the part that was read is assumed to be valid.
+    // Parse the scenario that precedes the `session` line. If that line is beyond the bytes that
+    // were read, assume that the scenario is valid.
     if let heading = lines.dropLast().firstIndex(where: { $0.hasPrefix("session ") }) {
       do throws(LanguageError) {
         _ = try Scenario(parsing: lines[...heading].joined(separator: "\n"))
@@ -160,7 +162,8 @@ extension StateFolder {
   /// Returns true the first time it is called for this folder, and creates a marker file to
   /// remember that.
   ///
-  /// Returns false if the marker cannot be written, so that the tour does not open every time.
+  /// Returns false if the marker cannot be written, so that the introductory tour does not open at
+  /// every start.
   func isFirstRun() -> Bool {
     let markerPath = "\(path)/toured"
     guard access(markerPath, F_OK) != 0, (try? create()) != nil else { return false }

@@ -24,7 +24,8 @@ struct DemosCommand: ParsableCommand {
   func run() throws {
     guard let copy else { return try list() }
     guard !copy.isEmpty else { throw fail("--copy \"\": expected the name of a folder") }
-    // A copy under a demo's former name counts as existing, so that no demo is listed twice.
+    // Skip a demo that already exists under its former name, so that the folder does not hold it
+    // twice.
     let missing: [BuiltInScenario] = BuiltInScenario.all.filter { scenario in
       [scenario.file, RenamedDemos.formerName(for: scenario.file)].compactMap(\.self).allSatisfy {
         access(joinPath(copy, $0), F_OK) != 0
@@ -48,8 +49,10 @@ struct DemosCommand: ParsableCommand {
     try output.finish()
   }
 
-  /// Prints the demos under topic headings on a terminal, or with the topic at the end of each line
-  /// in a pipe.
+  /// Prints the list of demos.
+  ///
+  /// On a terminal the demos are grouped under topic headings; otherwise each line ends with its
+  /// topic.
   private func list() throws {
     let scenarios: [BuiltInScenario] = BuiltInScenario.all
     let demos: [DemoFile] = scenarios.map(DemoFile.init)

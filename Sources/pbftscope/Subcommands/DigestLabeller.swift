@@ -2,8 +2,8 @@ internal import Explanations
 internal import PBFT
 internal import Simulation
 
-/// Assigns the labels A, B, … to request digests while a run is printed, in the same way as
-/// `World`.
+/// Assigns the labels A, B, … to request digests for printing, in the same order as the simulation
+/// does.
 struct DigestLabeller {
   private(set) var formatter: EventFormatter
 
@@ -12,10 +12,10 @@ struct DigestLabeller {
     formatter = EventFormatter(digests: requestLabels, cluster: configuration.settings.cluster)
   }
 
-  /// Assigns a label to the digest of each proposal in the events.
+  /// Assigns a label to the digest of each proposal that is sent in the events.
   ///
-  /// Call this before printing any of the events, because a primary logs a request before it sends
-  /// the proposal.
+  /// Call this before printing any of the events: the event in which a primary logs a request needs
+  /// the label, but precedes the send event.
   mutating func assignLabels(in traceEvents: some Sequence<TraceEvent>) {
     for traceEvent in traceEvents {
       switch traceEvent.kind.unwrappingTwin {

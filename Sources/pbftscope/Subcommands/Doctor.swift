@@ -25,7 +25,8 @@ struct Doctor: ParsableCommand {
     if terminalInfo.error != nil { throw ExitCode(1) }
   }
 
-  /// One line of the report: its subject, its text, and whether it reports a problem.
+  /// One line of the report, with a topic such as `terminal`, a text, and whether it reports a
+  /// problem.
   private struct Diagnostic {
     var isProblem = false
     let subject, text: String

@@ -8,7 +8,8 @@ internal import Simulation
 
 extension ExportFormat: ExpressibleByArgument {}
 
-/// `pbftscope export FILE -o OUT`: a run as a figure, a web page, a sequence diagram or a recording.
+/// `pbftscope export FILE -o OUT`: exports a run as a figure, a web page, a sequence diagram or a
+/// recording.
 struct ExportCommand: ParsableCommand {
   static let configuration: CommandConfiguration = CommandConfiguration(
     commandName: "export",
@@ -133,13 +134,14 @@ struct ExportCommand: ParsableCommand {
         "\(count) lessons written; open \(joinPath(folder, CourseSite.indexFile).escapingControls)")
   }
 
-  /// A session as it was saved, or a scenario played to its end.
+  /// Returns the model to export: a session in its saved state, or a scenario played to its end.
   private func play(_ file: String, for format: ExportFormat) throws -> Model {
     let opened: SessionFile.Opened = try SessionFile.loadOrExit(file)
     var model: Model = Model(history: opened.history, lesson: opened.lesson)
     let problems: [String] = opened.session == nil ? model.playWholeLesson() : opened.report.lines
     for line in problems { StandardStreams.writeMessage("pbftscope: \(file): \(line)") }
-    // Export a lesson's first branch, which is its main run; later branches are variations.
+    // If the format shows only one branch of the history, use the lesson's first branch. That is
+    // the main run, and later branches are variations.
     if opened.session == nil, !opened.scenario.stops.isEmpty, !format.followsLesson {
       model.seek(Moment(branch: 0, step: 0))
     }

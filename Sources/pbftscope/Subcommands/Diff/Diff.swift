@@ -57,7 +57,7 @@ struct FirstDifference {
   /// The number of shared entries that are kept as context.
   private static let contextLength = 3
 
-  /// Reads on to the first difference, or to the end of both.
+  /// Reads both runs until their entries differ or either run ends.
   init(_ sideA: inout DiffSide, _ sideB: inout DiffSide) throws {
     while true {
       (self.entryA, self.entryB) = (try sideA.next(), try sideB.next())

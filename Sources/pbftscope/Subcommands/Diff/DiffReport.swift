@@ -35,7 +35,8 @@ struct DiffReport {
     func excerpt(_ json: String) -> String {
       start > 0 ? TraceFields.short("…" + json.dropFirst(start)) : TraceFields.short(json)
     }
-    // Shortening can hide the difference, as between "1" and 1.
+    // If the excerpts look the same, as for the string "1" and the number 1, show the raw JSON
+    // instead.
     return excerpt(first) == excerpt(second) && start == 0
       ? "\(name) \(first.prefix(40)) in A, \(second.prefix(40)) in B"
       : "\(name) \(excerpt(first)) in A, \(excerpt(second)) in B"
@@ -87,7 +88,7 @@ struct DiffReport {
     "\(short.name) ends at step \(short.steps ?? firstDifference.lastStep); \(long.name) continues: \(continuation)"
   }
 
-  /// The report for two scenarios that differ only in final steps without events, in which just
+  /// The report for two runs with the same events, of which one has extra final steps in which only
   /// time passes.
   private var trailingStepsDifference: [String]? {
     guard let steps = sideA.steps, let otherSteps = sideB.steps, steps != otherSteps else {
@@ -112,7 +113,8 @@ struct DiffReport {
     return entry.fields?.summary ?? String(decoding: entry.bytes, as: UTF8.self)
   }
 
-  /// The report on branches that only one session has or that differ; nil if there are none.
+  /// The report on history branches that differ or exist in only one run; nil if there are no such
+  /// branches.
   var branches: [String]? {
     guard let branchesA = sideA.branches, let branchesB = sideB.branches else { return nil }
     func missing(

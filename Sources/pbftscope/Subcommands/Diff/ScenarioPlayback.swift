@@ -5,8 +5,9 @@ internal import PBFT
 internal import Scenarios
 internal import Simulation
 
-/// A scenario that has been played, and is replayed step by step along the whole branch on which it
-/// ended.
+/// Runs a scenario, then returns its events one at a time.
+///
+/// The events cover the whole history branch on which the scenario ended.
 struct ScenarioPlayback {
   let configuration: Configuration
   /// All branches of the run, in order of creation.

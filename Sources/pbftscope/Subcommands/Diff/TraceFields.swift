@@ -9,7 +9,7 @@ struct TraceFields {
   /// The field values, keyed by the UTF-8 bytes of the field names.
   private let values: [[UInt8]: JSON]
 
-  /// Reads a line; JSON that is not an object has no fields.
+  /// Parses one trace line; if the line is JSON but not an object, the result has no fields.
   init(parsing line: [UInt8]) throws(JSONError) {
     if case .object(let fields) = try JSON(parsing: line) {
       orderedFields = fields.map { ($0, $1) }
@@ -26,7 +26,7 @@ struct TraceFields {
     if case .decimal(let number)? = self[name] { number.integer } else { nil }
   }
 
-  /// The value of a field as JSON, but a string without its quotation marks.
+  /// Returns a field's value as JSON text, without the quotation marks if the value is a string.
   func text(_ name: String) -> String? { self[name].map { Self.unquoted($0.text) } }
 
   /// Returns the names of the fields whose values differ, in the order of `first` and then of
@@ -35,8 +35,8 @@ struct TraceFields {
     let names: [String] =
       first.orderedFields.filter { second[$0.name] != $0.value }.map(\.name)
       + second.orderedFields.filter { first[$0.name] == nil }.map(\.name)
-    // Older traces lack `quorum` in the header and `clock` in events. Other fields imply them, so
-    // ignore their absence.
+    // Older traces lack the header field `quorum` and the event field `clock`. Both follow from
+    // other fields, so their absence is not a difference.
     let optionalField: String = first["format"] == nil ? "clock" : "quorum"
     return names.filter {
       $0 != optionalField || (first[optionalField] != nil && second[optionalField] != nil)
