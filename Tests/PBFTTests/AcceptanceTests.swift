@@ -4,7 +4,7 @@ import Testing
 
 @Suite struct `Conditions for accepting a message (§4.1 to §4.4)` {
   @Test(arguments: RejectedMessageCase.all)
-  func `a rejected message reports its rule and values and leaves the replica unchanged`(
+  func `a rejected message leaves the replica unchanged, and the failed rule is reported`(
     testCase: RejectedMessageCase
   ) {
     var replica = RejectedMessageCase.fixture.replica(1)
@@ -14,8 +14,8 @@ import Testing
     let effects = replica.step(.receive(testCase.message, link: testCase.message.author))
 
     #expect(effects == [.observed(.judged(testCase.expectedResult))])
-    // The only permitted change is the record of senders that are ahead of the window. With f + 1
-    // such senders, the replica knows that it has fallen behind.
+    // Only the record of replicas that have sent messages above the high watermark may change. From
+    // f + 1 such senders, the replica learns that it has fallen behind.
     replica.epochState.sendersAboveWindow = before.epochState.sendersAboveWindow
     #expect(replica == before)
   }

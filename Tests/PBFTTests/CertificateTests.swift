@@ -1,7 +1,7 @@
 import PBFT
 import Testing
 
-/// A test case: a certificate with one defect, and the rule that must detect it.
+/// A test case: a defective certificate, and the rule that must detect the defect.
 struct InvalidCertificateCase: Sendable, CustomTestStringConvertible {
   let defect: String
   let rule: Rule

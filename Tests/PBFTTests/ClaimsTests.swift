@@ -2,18 +2,18 @@ import Testing
 
 @testable import PBFT
 
-/// Tests what a new view re-proposes when VIEW-CHANGE messages carry unproven claims instead of
-/// certificates.
+/// Tests what a new view re-proposes when each VIEW-CHANGE only claims what its sender prepared,
+/// without certificates as proof.
 ///
 /// The cases are schedules in which dropping one selection condition would let replicas execute
 /// different requests.
-@Suite struct `New-view selection from unproven VIEW-CHANGE claims` {
+@Suite struct `Choosing what to re-propose when VIEW-CHANGE messages carry no certificates` {
   private static let (a, b) = (Digest(of: [1]), Digest(of: [2]))
   private static let (initialState, laterState) = (Digest(of: [3]), Digest(of: [4]))
   private static var null: Digest { Batch.null.digest }
 
-  /// Returns one replica's claims: its checkpoints, and the (digest, view) pairs that it prepared
-  /// and pre-prepared at sequence number 1.
+  /// Returns what one replica reports in its VIEW-CHANGE: its checkpoints, and the (digest, view)
+  /// pairs that it prepared and pre-prepared at sequence number 1.
   private static func claims(
     stable low: Int = 0, checkpoints: [Int] = [0], prepared: (Digest, Int)? = nil,
     prePrepared: [(Digest, Int)] = []
@@ -30,8 +30,11 @@ import Testing
       prePrepared: (prePrepared.isEmpty ? prepared.map { [$0] } ?? [] : prePrepared).map(entry))
   }
 
-  /// Runs the new-view selection and describes the outcome: `from 0: 1:A` if decided, or `2 of 3
-  /// for n1` if still waiting.
+  /// Chooses what the new view re-proposes, and describes the outcome.
+  ///
+  /// `from 0: 1:A` means that the view starts from checkpoint 0 with request A at sequence number
+  /// 1. `2 of 3 for n1` means that sequence number 1 is undecided, with two of the three
+  /// VIEW-CHANGE messages that it needs.
   private func choice(_ claims: [Claims], of n: Int = 4) -> String {
     let fixture = ReplicaFixture()
     let founders = (0..<n).map { ReplicaID($0) }
@@ -57,7 +60,7 @@ import Testing
     #expect(choice([Self.claims(), Self.claims()]) == "2 of 3 for a checkpoint")
   }
 
-  @Test func `a replica checkpointed past a slot is no witness that nothing prepared there`() {
+  @Test func `a replica whose stable checkpoint covers a slot does not count towards a null request`() {
     // Of 7 replicas, R0 and R1 are Byzantine. R2, R3 and R4 executed request A, and the checkpoint
     // after A is stable only at R2.
     let executed = Self.claims(checkpoints: [0, 1], prepared: (Self.a, 0))
@@ -69,14 +72,14 @@ import Testing
     #expect(choice(allClaims + [executed], of: 7) == "from 1: ")
   }
 
-  @Test func `one Byzantine claim to have prepared in a later view is not selected`() {
+  @Test func `a request that only a Byzantine replica reports as prepared is not re-proposed`() {
     let honest = Self.claims(prepared: (Self.a, 0))
     let byzantine = Self.claims(prepared: (Self.b, 1))
     #expect(choice([honest, byzantine, honest]) == "0 of 3 for n1")
     #expect(choice([honest, byzantine, honest, honest]) == "from 0: 1:A")
   }
 
-  @Test func `of two digests claimed in one view, neither is selected without a quorum`() {
+  @Test func `of two requests reported as prepared in one view, neither is chosen without a quorum`() {
     let byzantine = Self.claims(prepared: (Self.b, 0))
     let prepared = Self.claims(prepared: (Self.a, 0))
     let deceived = Self.claims(prePrepared: [(Self.b, 0)])
@@ -89,7 +92,7 @@ import Testing
     #expect(choice([prepared, prepared, prepared]) == "from 0: 1:null")
   }
 
-  @Test func `a pre-prepare claim from an earlier view still supports its digest`() {
+  @Test func `a request pre-prepared in an earlier view can still be chosen for the new view`() {
     // Request A prepared only at R3. View 1 then pre-prepared request B, which never prepared.
     let prePreparedBoth = Self.claims(prePrepared: [(Self.a, 0), (Self.b, 1)])
     let preparedA = Self.claims(prepared: (Self.a, 0), prePrepared: [(Self.a, 0), (Self.b, 1)])
@@ -98,7 +101,7 @@ import Testing
     #expect(choice([prePreparedOnlyB, prePreparedOnlyB, preparedA]) == "2 of 3 for n1")
   }
 
-  @Test func `with signed messages, a VIEW-CHANGE with unproven claims is rejected`() {
+  @Test func `with signed messages, a VIEW-CHANGE that carries no certificates is rejected`() {
     let fixture = ReplicaFixture()
     var replica = fixture.replica(1)
     let claim = ViewChange(

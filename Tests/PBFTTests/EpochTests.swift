@@ -2,11 +2,11 @@ import Testing
 
 @testable import PBFT
 
-/// The replicated state may name a membership other than the initial one, and replicas must then
-/// use that membership.
+/// Tests that replicas use the membership that is stored in the replicated state, even if it
+/// differs from the initial membership.
 @Suite struct `Membership as part of the replicated state` {
   private static let fixture = ReplicaFixture()
-  /// The first view of epoch 1.
+  /// The first view of epoch 1, the period after the first membership change.
   private static let view = View(0, in: 1).number
 
   /// A state with five members from sequence number 5 on, whose first primary is R3.
@@ -52,11 +52,12 @@ import Testing
       ]
       return state.digest
     }
-    // Appending R0 adds only four zero bits to the packed order of primaries.
+    // The order of primaries is packed into four bits per replica, so appending R0 adds only zero
+    // bits.
     #expect(digest([1, 2, 3, 4]) != digest([1, 2, 3, 4, 0]))
   }
 
-  @Test func `a new epoch changes the state digest, and a fresh replica has the initial members`() {
+  @Test func `the state digest covers membership changes, and a fresh replica has none`() {
     #expect(Self.state.digest != Snapshot().digest)
     let initialEpochReplica = Self.fixture.replica(1)
     #expect(

@@ -15,7 +15,9 @@ import Testing
     #expect(bits("a longer text than one word", View(3), Digest(of: [1, 2, 3])) == expected[3])
   }
 
-  /// Recorded fingerprints, which do not depend on the protocol's behaviour.
+  /// The recorded fingerprints of the fixed inputs above.
+  ///
+  /// Changes to the protocol do not affect these values.
   private let expected: [UInt64] = [
     7_960_286_522_194_355_700, 12_029_595_529_454_348_935, 13_544_717_955_188_535_295,
     8_737_331_026_246_616_903,
@@ -36,7 +38,7 @@ import Testing
   }
 
   @Test func `fingerprints distinguish values, their order and the boundaries between them`() {
-    // Each group uses the same types, like the possible values of a single field.
+    // Within a group, all inputs have the same types, as the possible values of one field do.
     let groups = [
       [bits(), bits(0), bits(0, 0), bits(1), bits(-1), bits(0, 1), bits(1, 0), bits(Int.max)],
       ["", "\0", "\0\0", "a", "12345678", "12345678\0", "123456789"].map { bits($0) },
@@ -84,7 +86,7 @@ import Testing
     #expect(forged.digest == fixture.a.digest && bits(forged) != bits(fixture.a))
   }
 
-  @Test func `equal replicas have equal fingerprints, and each event changes them`() {
+  @Test func `equal replicas have equal fingerprints, which change with each message received`() {
     let fixture = ReplicaFixture()
     var (first, second) = (fixture.replica(1), fixture.replica(1))
     var seen: Set<UInt64> = [bits(first)]

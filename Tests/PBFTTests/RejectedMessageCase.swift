@@ -2,8 +2,8 @@ import Testing
 
 @testable import PBFT
 
-/// A test case: a message that one rule must keep from having any effect at replica 1, after that
-/// replica has received `priorMessages`.
+/// A test case: a message that replica 1 must reject or ignore after it has received
+/// `priorMessages`.
 struct RejectedMessageCase: Sendable, CustomTestStringConvertible {
   let name: String
   var priorMessages: [Message] = []

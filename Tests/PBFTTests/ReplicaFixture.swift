@@ -1,6 +1,6 @@
 import PBFT
 
-/// Builds the keys, messages and certificates of replica-level tests, each in one line.
+/// Builds keys, messages and certificates for tests of a single replica.
 struct ReplicaFixture {
   var settings = Settings(checkpointInterval: 2, logSize: 4, assignAhead: 4)
   var scheme = Scheme.ideal
@@ -23,11 +23,11 @@ struct ReplicaFixture {
       client: ClientID(client), by: signer ?? key(ofClient: client))
   }
 
-  /// Batch A, which holds one request of client 0.
-  ///
-  /// Batches B and D hold one request of clients 1 and 2.
+  /// A batch with one request from client 0.
   var a: Batch { Batch([request(0)]) }
+  /// A batch with one request from client 1.
   var b: Batch { Batch([request(1)]) }
+  /// A batch with one request from client 2.
   var d: Batch { Batch([request(2)]) }
 
   func prePrepare(
@@ -67,7 +67,7 @@ struct ReplicaFixture {
       prepares: backups.map { prepare(view, n, batch.digest, from: $0) })
   }
 
-  /// A stable checkpoint of the empty state.
+  /// Returns a stable-checkpoint certificate for the empty state at sequence number `n`.
   func stable(_ n: Int, from replicas: [Int] = [0, 1, 2]) -> StableProof {
     let digest = Snapshot().digest
     return StableProof(

@@ -17,12 +17,12 @@ import Testing
     #expect(found == expected)
   }
 
-  @Test func `a rule that is in no paper is an extension`() {
+  @Test func `a rule that appears in no paper gives "extension" as its source`() {
     let rules: [Rule] = [.bodyHeld, .tentativeSameView, .readAfterRollBack, .duelBackOff]
     for rule in rules { #expect(rule.section == "extension", "\(rule.name)") }
   }
 
-  @Test func `retransmission comes from the implementation section of the 1999 paper`() {
+  @Test func `the retransmission rules cite section 6.1 of the 1999 paper`() {
     #expect(Rule.resend.section == "6.1")
     #expect(Rule.statusHelps.section == "6.1")
   }

@@ -45,7 +45,7 @@ import Testing
     #expect(first == second && first.digest == second.digest)
   }
 
-  @Test func `the last replies are part of the state`() {
+  @Test func `the last reply to each client is part of the replicated state`() {
     var withReply = Snapshot()
     withReply.replies[ClientID(1)] = ReplyTable.Entry(timestamp: Timestamp(1), result: "r")
     #expect(withReply.digest != Snapshot().digest)

@@ -57,7 +57,7 @@ import Testing
     #expect(fixture.viewChange(1, from: 1).isFromClaimedSender)
   }
 
-  @Test func `the ideal and Ed25519 signature schemes produce equal messages`() {
+  @Test func `simulated and real Ed25519 signatures produce equal messages`() {
     let ideal = ReplicaFixture(scheme: .ideal)
     #expect(ideal.prepare(0, 1, digest, from: 1) == fixture.prepare(0, 1, digest, from: 1))
     #expect(ideal.request(0) == fixture.request(0))

@@ -17,7 +17,7 @@ import Testing
       signature: isRare() ? .invalid : Signature(signedBy: .replica(replica)))
   }
 
-  @Test func `a VoteSet behaves like an array of votes in either storage form`() {
+  @Test func `a VoteSet behaves like an array of votes, whether or not the votes all match`() {
     var (uniformCount, mixedCount) = (0, 0)
     for seed in Seeds.part(0, of: 1, outOf: 300) {
       var random = SplitMix64(seed)

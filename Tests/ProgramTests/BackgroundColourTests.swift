@@ -9,8 +9,9 @@
     /// Tests the program's query for the terminal's background colour, with and without a reply.
     @Suite struct `Detecting the terminal's background colour` {
       private static let backgroundQuery = "\u{1B}]11;?\u{1B}\\\u{1B}[c"
-      /// The reply to the device-attributes query, which follows the colour query and which every
-      /// terminal supports.
+      /// A terminal's reply to the device-attributes query.
+      ///
+      /// Every terminal supports that query, which the program sends right after the colour query.
       private static let deviceAttributesReply = "\u{1B}[?62;22c"
       private static let (dark, light) = ("48;5;234m", "48;5;231m")
 

@@ -10,7 +10,7 @@ import TmuxSupport
 extension RealProgram {
   @Suite struct `Branching the history in a terminal` {
     @Test
-    func `a branched session can be compared, saved, killed and resumed`()
+    func `a session with two branches is restored after the program is killed`()
       async throws
     {
       var mirror = try await MirroredTerminal.started(
@@ -59,8 +59,8 @@ extension RealProgram {
         #expect(frame.contains(" crash-R1 step \(history.step)/\(history.end) "))
       }
       #expect(history.step == history.end - 3)
-      // Reload the journal and the saved file, to check them independently of the model that draws
-      // the screen.
+      // Reload the autosave journal and the saved file, to check both files independently of the
+      // model that draws the screen.
       for loaded in [try resumed.loadedJournal(), try MirroredTerminal.session(path)] {
         #expect(loaded.history.step == history.step)
         #expect(loaded.history.branch == history.branch)
@@ -83,7 +83,8 @@ extension RealProgram {
 }
 
 extension MirroredTerminal {
-  /// Advances through every stop of the lesson and returns the number of stops.
+  /// Presses Space once for each pause (`stop` line) in the lesson, and returns the number of
+  /// pauses.
   fileprivate mutating func playToTheEnd() async throws -> Int {
     let stops = model.lesson?.scenario.stopCount ?? 0
     for _ in 0..<stops {

@@ -60,7 +60,7 @@ extension RealProgram {
     }
 
     @Test(arguments: [("TERM", 143), ("HUP", 129)])
-    func `a signal ends a long run, and the journal keeps the steps already shown`(
+    func `a signal ends a long run, and the steps already shown are autosaved`(
       signal: String, status: Int
     ) async throws {
       let mirror = try await startLongRun()
@@ -79,7 +79,7 @@ extension RealProgram {
     }
 
     @Test(arguments: ["TSTP", "STOP"])
-    func `a suspended run that is interrupted waits until it is back in the foreground`(
+    func `a SIGINT sent to the suspended program stops its run after the user types fg`(
       signal: String
     ) async throws {
       let mirror = try await startLongRun()
@@ -162,10 +162,10 @@ extension RealProgram {
 }
 
 extension Session {
-  /// The text of all commands except those that advance the simulation.
+  /// The text of the session's commands, except `step` and `run`.
   ///
-  /// The journal records a long run in parts whose sizes depend on timing. It writes a part of one
-  /// event as `step`, and a part without events as `run`.
+  /// Those two are omitted because autosave records a long run as a series of `step` and `run`
+  /// lines that depends on timing.
   fileprivate var commands: [String] {
     lines.compactMap {
       guard case .command(let command) = $0.entry else { return nil }

@@ -4,7 +4,8 @@ import TmuxSupport
 
 extension RealProgram {
   @Suite struct `Three protocols side by side` {
-    /// Every screen is compared with the drawing of a model that received the same keys.
+    /// Each screen of the real program is compared with the screen of an in-process model that
+    /// received the same key presses.
     @Test(arguments: [(80, 24), (120, 36)])
     func `the Compare tab steps forwards and back through the Byzantine-fault lesson`(
       columns: Int, rows: Int

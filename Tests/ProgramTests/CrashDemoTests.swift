@@ -14,7 +14,7 @@ extension RealProgram {
       var mirror = try await MirroredTerminal.started(
         demo: "2-primary-crash.pbft", columns: columns, rows: rows)
 
-      // Each press of Space runs the lesson's commands up to its next stop.
+      // Each press of Space runs the lesson up to its next pause.
       while !mirror.hasExecuted(3, at: 2, in: 1) {
         try mirror.press(.character(" "), "Space")
         if mirror.model.tab != .cluster { try mirror.type("C") }

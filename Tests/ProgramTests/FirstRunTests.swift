@@ -21,7 +21,7 @@ extension RealProgram {
       try await terminal.expectExit(status: 0)
     }
 
-    @Test func `the --tour flag starts the tour after the first run`() async throws {
+    @Test func `the --tour flag starts the tour even if the program has run before`() async throws {
       let terminal = try Tmux()
       try terminal.runProgram("--tour --no-journal")
       try await terminal.shows("1/5 Press")

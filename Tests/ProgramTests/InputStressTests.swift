@@ -43,8 +43,8 @@ extension RealProgram {
       async throws
     {
       var mirror = try await MirroredTerminal.started()
-      // The keys s (write files) and S (list demos) are omitted because the model alone cannot
-      // perform them.
+      // The keys s (write files) and S (list demos) are omitted because the in-process model, which
+      // predicts the screen, cannot perform those actions.
       let letters = "abcdefghijklmnoprtuvwxyzABCDEFGHIJKLMNOPQRTUVWXYZ"
       for letter in letters {
         try mirror.type(String(letter))

@@ -9,9 +9,9 @@ import TmuxSupport
 
 extension RealProgram {
   @Suite struct `The autosave journal` {
-    // A real NUL in an argument would cut off the failure message.
+    // The arguments use ␀ for NUL, because a real NUL would cut off the test's failure message.
     @Test(arguments: ["step 1", "crsh R0\n", "st␀␀␀", "␀␀␀␀"])
-    func `a truncated last journal line is reported and kept, and a new journal is started`(
+    func `resuming from a journal with a damaged last line warns and starts a new journal`(
       written: String
     )
       async throws
@@ -192,9 +192,10 @@ extension RealProgram {
 }
 
 extension MirroredTerminal {
-  /// The journals of this terminal's programs, oldest first.
+  /// Returns the paths of the autosave journals written in this terminal, oldest first.
   ///
-  /// Their names cannot order them: within one second they differ by a process ID, which wraps around.
+  /// The files are sorted by modification time, because names from the same second differ only by a
+  /// process ID, which can wrap around.
   func journals() throws -> [String] {
     let folder = terminal.stateHome + "/pbftscope"
     guard FileManager.default.fileExists(atPath: folder) else { return [] }
@@ -223,8 +224,9 @@ extension MirroredTerminal {
     return try await resumed(expecting: "resumed the last session")
   }
 
-  /// Starts the program again after a kill, waits for `message`, and pairs the program with a model
-  /// of the current session.
+  /// Restarts the killed program and waits for `message`.
+  ///
+  /// Returns the terminal, paired with a new in-process model of the current session.
   func resumed(
     _ arguments: String = "resume", expecting message: String
   ) async throws -> MirroredTerminal {

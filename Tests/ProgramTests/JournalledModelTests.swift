@@ -8,15 +8,15 @@ import Simulation
 import Testing
 import TmuxSupport
 
-/// Tests the journal under random key presses, clicks and commands.
-@Suite struct `The journal under random input` {
+/// Tests the autosave journal under random key presses, clicks and commands.
+@Suite struct `The autosave journal under random input` {
   @Test(arguments: UInt64(1)...12)
   func `replaying the journal reproduces the history, even after a resume`(seed: UInt64) throws {
     var session = try JournalledModel(seed: seed)
     for round in 1...160 {
       session.act()
-      // Record after most inputs, but sometimes after several at once, as happens when a key is
-      // held down.
+      // Update the journal after most inputs, but sometimes only after several, as happens when a
+      // key is held down.
       if round % 5 != 3 { session.record() }
       guard round % 40 == 0 else { continue }
       session.record()
@@ -31,7 +31,8 @@ import TmuxSupport
   }
 }
 
-/// A model driven by random input, together with its journal.
+/// The user interface's model, driven by random input, together with the text of its autosave
+/// journal.
 private struct JournalledModel {
   private(set) var model: Model
   private(set) var journal: String

@@ -84,7 +84,7 @@ extension RealProgram {
       #expect(!screen.contains("  [View changes]"))
     }
 
-    @Test func `a progress file in format 1 marks its exercise as solved`() async throws {
+    @Test func `an exercise listed in a version 1 progress file is shown as solved`() async throws {
       let terminal = try Tmux()
       let folder = terminal.stateHome + "/pbftscope"
       try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)

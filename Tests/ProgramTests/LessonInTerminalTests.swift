@@ -4,7 +4,8 @@ import TmuxSupport
 
 extension RealProgram {
   @Suite struct `Presenting a lesson in a terminal` {
-    /// Returns each lesson's name and stop count, as reported by the `demos` and `check` commands.
+    /// Returns each lesson's name and number of pauses (`stop` lines), as reported by the `demos`
+    /// and `check` commands.
     private static func lessons() throws -> [(name: String, stops: Int)] {
       let program = "'\(builtProgram("pbftscope"))'"
       let names = try runShell("\(program) demos").output.split(separator: "\n")
@@ -15,7 +16,7 @@ extension RealProgram {
     }
 
     @Test(arguments: ["Space", "PageDown"])
-    func `pressing only Space or only Page Down advances every lesson to its last stop`(
+    func `pressing only Space or only Page Down plays every lesson to its end`(
       key: String
     ) async throws {
       let lessons = try Self.lessons()

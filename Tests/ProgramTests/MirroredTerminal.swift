@@ -6,7 +6,8 @@ import Screens
 import Simulation
 import TmuxSupport
 
-/// The program in a terminal, together with a model that receives the same inputs.
+/// The real program in a terminal, together with an in-process model of its user interface that
+/// receives the same input.
 ///
 /// The terminal must always show what the model draws.
 struct MirroredTerminal {
@@ -93,7 +94,9 @@ struct MirroredTerminal {
     for character in text { _ = model.update(.key(.character(character))) }
   }
 
-  /// Presses and releases a button of the mouse; 0 is the left one, 64 and 65 are the wheel.
+  /// Presses and releases a mouse button.
+  ///
+  /// Button 0 is the left button; 64 and 65 scroll the wheel up and down.
   mutating func click(_ x: Int, _ y: Int, button: Int = 0) throws {
     let buttons: [Int: Mouse.Button] = [
       0: .left, 1: .middle, 2: .right, 64: .wheelUp, 65: .wheelDown,
@@ -106,7 +109,7 @@ struct MirroredTerminal {
     if button < 64 { _ = model.update(.mouse(Mouse(mouse, .release, at: position))) }
   }
 
-  /// Presses the left button, moves it while it is held, or releases it.
+  /// Sends a press, drag or release of the left mouse button.
   mutating func sendLeftButton(_ action: Mouse.Action, _ x: Int, _ y: Int) throws {
     let report = "\(action == .drag ? 32 : 0);\(x + 1);\(y + 1)"
     try terminal.send("\u{1B}[<\(report)" + (action == .release ? "m" : "M"))

@@ -7,8 +7,8 @@ import Testing
 import TmuxSupport
 
 extension RealProgram {
-  @Suite struct `Plain mode in a terminal` {
-    @Test func `the plain-mode prompt shows the step and branch, and quit exits`() async throws {
+  @Suite struct `The line-based --plain mode in a terminal` {
+    @Test func `the --plain prompt shows the current step and branch`() async throws {
       let terminal = try Tmux(columns: 120, rows: 40)
       try terminal.runProgram("--plain")
       try await terminal.shows("step 1 main>")
@@ -19,7 +19,7 @@ extension RealProgram {
       try await terminal.expectExit(status: 0)
     }
 
-    @Test func `plain mode exits on Ctrl-C and at the end of input`() async throws {
+    @Test func `the --plain mode exits on Ctrl-C and at the end of input`() async throws {
       let terminal = try Tmux(columns: 120, rows: 40)
       try terminal.runProgram("--plain")
       try await terminal.shows("step 1 main>")
@@ -31,7 +31,7 @@ extension RealProgram {
       try await terminal.expectExit(status: 0)
     }
 
-    @Test func `pressing Ctrl-C stops a long run without leaving plain mode`() async throws {
+    @Test func `pressing Ctrl-C stops a long run without leaving --plain mode`() async throws {
       let terminal = try Tmux(columns: 120, rows: 40)
       try terminal.runProgram("--plain")
       try await terminal.shows("step 1 main>")
@@ -39,8 +39,8 @@ extension RealProgram {
       try await terminal.shows("step 2 main>")
       try terminal.run("run 99999s")
       let process = try #require(try terminal.processID(of: "pbftscope"))
-      // The program blocks SIGINT only while a command runs, so this detects that the run has
-      // started.
+      // The program blocks SIGINT only while a command runs, so a blocked SIGINT shows that the run
+      // has started.
       try await terminal.eventually("it is at work", { try Self.blockedSignals(process) }) {
         $0 & 1 << (SIGINT - 1) != 0
       }
@@ -62,7 +62,7 @@ extension RealProgram {
       return try #require(UInt64(mask, radix: 16))
     }
 
-    @Test func `plain mode works on a dumb terminal`() async throws {
+    @Test func `the --plain mode works with TERM=dumb`() async throws {
       let terminal = try Tmux(columns: 120, rows: 40, environment: "TERM=dumb")
       try terminal.runProgram("--plain")
       try await terminal.shows("step 1 main>")

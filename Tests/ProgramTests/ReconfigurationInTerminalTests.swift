@@ -3,13 +3,13 @@ import Testing
 import TmuxSupport
 
 extension RealProgram {
-  /// Steps event by event across the start of an epoch on an 80x24 screen.
+  /// Tests stepping, one event at a time, across a membership change on an 80x24 screen.
   @Suite struct `Reconfiguration in a terminal` {
     @Test(arguments: [
       ("two-changes", "e0 +R4 after seq 4", 5), ("primary-leaves", "e0 +R4 -R0", 4),
       ("all-replaced", "e0 4►4 replicas", 4),
     ])
-    func `the header follows the epoch when stepping back and forth across a reconfiguration`(
+    func `the header shows the current epoch when stepping across a membership change`(
       scenario: String, headerBefore: String, replicaCountAfter: Int
     ) async throws {
       // The header abbreviates the epoch and the cluster size when space is short.

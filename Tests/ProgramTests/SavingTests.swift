@@ -8,7 +8,7 @@ import TmuxSupport
 
 extension RealProgram {
   @Suite struct `Saving and loading` {
-    @Test func `a run is exported from the prompt`() async throws {
+    @Test func `the export command in the command palette writes the run as an SVG figure`() async throws {
       var mirror = try await MirroredTerminal.started(
         demo: "2-primary-crash.pbft", columns: 100, rows: 30)
       try mirror.press(.character(" "), "Space")
@@ -41,7 +41,7 @@ extension RealProgram {
       let loaded = try SessionReader.read(String(contentsOfFile: path, encoding: .utf8))
       #expect(loaded.history.world == saved.history.world)
       #expect(loaded.reachedStops.count == 2)
-      // The lesson continues from the last stop reached before saving.
+      // The lesson continues from the last pause that it reached before the session was saved.
       var continued = opened
       try continued.press(.character(" "), "Space")
       try await continued.waitUntilScreenMatches()
@@ -66,7 +66,7 @@ extension RealProgram {
       var continued = loaded
       try continued.press(.right, "Right")
       try await continued.waitUntilScreenMatches()
-      // The replaced session remains complete in its own journal.
+      // The session that `load` replaced is still complete in its own autosave journal.
       let steps = try continued.journals().map { path in
         try SessionReader.read(String(contentsOfFile: path, encoding: .utf8)).history.step
       }
@@ -118,7 +118,8 @@ extension RealProgram {
       let offer = "load \"\(bad)\" to line 4"
       try mirror.type(":load \"\(bad)\"")
       try mirror.terminal.press("Enter")
-      // The offer wraps over several rows of the command palette, so compare without spaces.
+      // The suggested command wraps over several rows of the command palette, so compare without
+      // spaces.
       let message = "can be loaded (3 lines, up to step 1): \(offer)".filter { $0 != " " }
       try await mirror.terminal.eventually(
         "\(message) is offered", { try mirror.terminal.screen() }
@@ -132,7 +133,7 @@ extension RealProgram {
       try await mirror.terminal.shows("step 1/1")
     }
 
-    @Test func `a saved lesson stop is ignored unless the earlier stops were reached too`()
+    @Test func `saved lesson progress is ignored if it skips one of the lesson's pauses`()
       async throws
     {
       let mirror = try await MirroredTerminal.started()
@@ -226,10 +227,10 @@ extension MirroredTerminal {
 }
 
 extension Model {
-  /// Checks that the program shows this model's session as newly opened, and returns the matching
-  /// mirrored terminal.
+  /// Checks that the program has just opened this model's session, and returns the terminal paired
+  /// with a new model of that session.
   ///
-  /// The program is first restarted with `arguments`, unless they are nil.
+  /// If `arguments` is not nil, the program is first restarted with those arguments.
   fileprivate func expectOpened(
     in mirror: MirroredTerminal, _ arguments: String? = nil, message: String = "loaded: "
   ) async throws -> MirroredTerminal {

@@ -48,7 +48,7 @@ extension RealProgram {
       #expect(!screen.contains("\"them\";"))
     }
 
-    @Test func `settings errors are printed as lines in plain mode and when output is piped`()
+    @Test func `errors in the settings file are printed with --plain and when output is piped`()
       async throws
     {
       let terminal = try terminal("pace 3\ntheme blue\n", columns: 200)
@@ -60,7 +60,8 @@ extension RealProgram {
       try await terminal.shows("the screen needs a terminal")
     }
 
-    /// Each case is a shell command that replaces the settings file, and text expected on screen.
+    /// Each case is a shell command that replaces the settings file, and the text expected on
+    /// screen.
     ///
     /// Only one word of each error is matched, because the message may wrap.
     @Test(arguments: [

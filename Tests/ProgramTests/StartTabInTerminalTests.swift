@@ -11,7 +11,7 @@ extension RealProgram {
   @Suite struct `The Start tab in a terminal` {
     @Test
     func
-      `opening a demo, restarting it and creating a cluster each start a new journal`()
+      `each demo or new cluster started from the Start tab gets its own autosave journal`()
       async throws
     {
       let mirror = try await MirroredTerminal.started(

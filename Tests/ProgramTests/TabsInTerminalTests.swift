@@ -6,7 +6,8 @@ import TmuxSupport
 extension RealProgram {
   /// Checks that the terminal shows exactly what the model draws for each tab.
   @Suite struct `Every tab at several terminal sizes` {
-    /// Starts the primary-crash demo and advances six stops, so that every tab has content.
+    /// Starts the primary-crash demo and plays it to its sixth pause, so that every tab has
+    /// content.
     private func startCrashDemo(_ columns: Int, _ rows: Int) async throws -> MirroredTerminal {
       var mirror = try await MirroredTerminal.started(
         demo: "2-primary-crash.pbft", columns: columns, rows: rows)
@@ -18,7 +19,7 @@ extension RealProgram {
     }
 
     @Test(arguments: [(64, 20), (80, 24), (120, 36)])
-    func `each tab opens with its key, can be enlarged and zoomed, and closes with Esc`(
+    func `each tab opens with its letter key, handles navigation keys and closes with Esc`(
       columns: Int, rows: Int
     ) async throws {
       var mirror = try await startCrashDemo(columns, rows)
@@ -72,7 +73,8 @@ extension RealProgram {
       var mirror = try await startCrashDemo(80, 24)
       // The tab bar lists Compare only for scenarios with several simulations.
       for tab in Tab.allCases where tab != .compare {
-        // At this width two tabs are behind "more", which shows them in turn.
+        // At this width, two tabs do not fit in the tab bar. Each click on "more" opens the next of
+        // those two.
         for _ in 0..<2 where mirror.model.tab != tab {
           let row = mirror.expectedScreen.split(separator: "\n", omittingEmptySubsequences: false)[
             1]
@@ -87,8 +89,9 @@ extension RealProgram {
             try await mirror.waitUntilScreenMatches()
           }
         }
-        // Press Esc only when it changes the screen. Otherwise the test would not wait, and the Esc
-        // could be parsed as part of the next mouse report.
+        // Press Esc only if that changes the screen. Otherwise the test would send the next mouse
+        // event at once, and the program could read the Esc as part of that event's escape
+        // sequence.
         while mirror.model.tab != .cluster || mirror.model.overlay != nil {
           try mirror.press(.escape, "Escape")
           try await mirror.waitUntilScreenMatches()

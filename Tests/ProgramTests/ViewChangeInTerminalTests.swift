@@ -7,7 +7,7 @@ import TmuxSupport
 
 extension RealProgram {
   @Suite struct `Driving a view change from the keyboard` {
-    @Test func `keys can force a view change, drop its NEW-VIEW and undo that fault`()
+    @Test func `key presses can force a view change, drop its NEW-VIEW and undo the drop`()
       async throws
     {
       var mirror = try await MirroredTerminal.started(columns: 80, rows: 24)

@@ -2,7 +2,7 @@ import Testing
 
 @testable import Replication
 
-@Suite struct `MACs between pairs of principals` {
+@Suite struct `MACs between a sender and each receiver` {
   private let replicas = (0..<4).map { ReplicaID($0) }
   private let content = Encoder(tag: "content")
 
@@ -17,7 +17,7 @@ import Testing
   }
 
   @Test(arguments: Scheme.allCases)
-  func `each receiver verifies its own MAC independently, under either scheme`(scheme: Scheme) {
+  func `each receiver verifies only its own MAC, with real or simulated cryptography`(scheme: Scheme) {
     let honest = signer(0, scheme)
     #expect(acceptingReplicas(for: honest) == [1, 2, 3])
     #expect(acceptingReplicas(for: honest.failing(for: ReplicaSet([replicas[2]]))) == [1, 3])
@@ -37,7 +37,7 @@ import Testing
     #expect(acceptingReplicas(for: Signer(owner: owner, keys: ring).usingMACs(for: replicas)) == [])
   }
 
-  @Test func `every sender, receiver and key number has its own MAC`() {
+  @Test func `the MAC differs for every combination of sender, receiver and session key`() {
     var tags: [[UInt8]] = []
     for sender in replicas.indices {
       for counter in 0..<Authenticator.keyCount {
@@ -62,7 +62,7 @@ import Testing
     #expect(!key.verifies(key.mac(over: [1, 2]), over: [1, 3]))
   }
 
-  @Test func `the last key of the largest cluster is not mistaken for a reply's MAC`() {
+  @Test func `with 16 replicas and the highest key number, each receiver still gets one MAC`() {
     let all = (0..<16).map { ReplicaID($0) }
     var signer = Signer(owner: .replica(all[15]), seed: 1, scheme: .ideal).usingMACs(for: all)
     for other in all.dropLast() { signer.useKey(Authenticator.keyCount - 1, for: other) }

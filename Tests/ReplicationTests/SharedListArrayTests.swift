@@ -1,13 +1,13 @@
 import Replication
 import Testing
 
-@Suite struct `A shared list` {
+@Suite struct `The SharedList collection` {
   @Test func `a SharedList behaves like an array, and mutating it leaves its copies unchanged`() {
     var random = SplitMix64(1)
     var (list, reference) = (SharedList(0..<1_000), Array(0..<1_000))
     var copies: [(SharedList<Int>, [Int])] = []
-    // Grow and shrink the list across the boundaries of its storage chunks and of its first group
-    // of chunks.
+    // The list stores its elements in chunks, which are grouped in turn. Grow and shrink the list
+    // across chunk boundaries and across the end of the first group.
     for value in 0..<1_500 {
       let index = reference.count - Int.random(in: 0...40, using: &random)
       list.insert(value, at: index)

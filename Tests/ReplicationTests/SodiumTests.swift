@@ -4,7 +4,9 @@ import Testing
 
 @testable import Replication
 
-/// Each test runs in a new process, where `sodium_init()` returns 1 if it has been called before.
+/// Each test runs in a new process.
+///
+/// The tests rely on `sodium_init()` returning 1 if libsodium is already initialised.
 @Suite struct `Initialising libsodium` {
   @Test func `libsodium is initialised when several threads compute their first digest`() async {
     await #expect(processExitsWith: .success) {

@@ -16,7 +16,7 @@ import Testing
     ).lines
   }
 
-  @Test func `an attack explanation lists the moves, their effects and the violation in order`()
+  @Test func `an attack's explanation lists each action, its effect and the violation in order`()
     throws
   {
     #expect(

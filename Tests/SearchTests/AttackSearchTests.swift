@@ -12,7 +12,7 @@ import Testing
     "durable-pre-prepared", "durable-view", "one-pre-prepare", "prepared", "new-view-quorum",
     "new-view-computed", "not-from-primary", "prepared-proofs", "one-vote",
   ])
-  func `the search finds an agreement violation that occurs only with the rule off`(rule: String)
+  func `the attack search finds an agreement violation that needs a safety rule to be off`(rule: String)
     throws
   {
     let world = try playScenario("without=\(rule)").world
@@ -92,7 +92,7 @@ import Testing
     #expect(try byzantine.search("R0 faulty or R1 faulty or R2 faulty", plans: 1_000).attack == nil)
   }
 
-  @Test func `the search respects the limits on moves and Byzantine replicas`() throws {
+  @Test func `the attack search respects its limits on attacker actions and Byzantine replicas`() throws {
     let world = try playScenario("without=one-pre-prepare").world
     #expect(try world.search(byzantine: 0, plans: 1_000).attack == nil)
     #expect(try playScenario("").world.search("view 4", moves: 1, plans: 500).attack == nil)
@@ -135,9 +135,9 @@ import Testing
     #expect(try world.search(seed: 2).attack != attack)
   }
 
-  @Test func `search shards together do the same work as an unsharded search`() throws {
-    // With this rule off, many plans are near misses and get mutated, but the goal is never
-    // reached.
+  @Test func `a search split into shards does the same total work as an undivided search`() throws {
+    // With this rule off, many attack plans come close to a violation, so the search also tries
+    // mutations of them. No plan reaches the goal.
     let world = try playScenario("without=committed").world
     let goal = "violated only-requested"
     let unsharded = try world.search(goal, plans: 1_600)
@@ -148,7 +148,7 @@ import Testing
     #expect(shards.map(\.stepCount).reduce(0, +) == unsharded.stepCount)
   }
 
-  @Test func `mutating an attack plan keeps about three quarters of its decisions`() {
+  @Test func `mutating an attack plan keeps about three quarters of its random choices`() {
     var random = RandomSource(1)
     let seeds = PlanSeeds(&random)
     let unchangedCount = (0..<100).map { _ in

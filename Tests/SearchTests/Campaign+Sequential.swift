@@ -3,7 +3,9 @@ import PBFT
 @testable import Search
 
 extension Campaign {
-  /// Runs the seeds one after the other, as a reference for the parallel `search`.
+  /// Performs one random run per seed, sequentially.
+  ///
+  /// Tests compare the result with that of the parallel `search`.
   mutating func run(
     seeds: some Sequence<UInt64>, until isOver: (Campaign) -> Bool = { _ in false }
   ) {

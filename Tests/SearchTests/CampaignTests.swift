@@ -7,8 +7,8 @@ import Testing
 
 @testable import pbftscope
 
-@Suite struct `A campaign of random runs` {
-  @Test func `a campaign's totals do not depend on the order of its seeds`() {
+@Suite struct `A series of random runs (Campaign)` {
+  @Test func `the statistics of a series of random runs do not depend on the order of the seeds`() {
     var campaign = Campaign()
     campaign.run(seeds: 1...8)
     var reordered = Campaign()
@@ -19,8 +19,9 @@ import Testing
   }
 
   @Test(arguments: [1, 2, 5])
-  func `a parallel campaign gives the same result as a sequential one`(jobs: Int) throws {
-    // Some seeds pass before the first failing seed, and later seeds fail too.
+  func `random runs give the same result in parallel as in sequence`(jobs: Int) throws {
+    // With this rule off, the first seeds pass and several later seeds fail, so the parallel search
+    // must pick the earliest failure.
     var sequential = Campaign(rulesOff: [.committed])
     sequential.run(seeds: 1...300) { $0.failure != nil }
     var campaign = Campaign(rulesOff: [.committed])
@@ -37,13 +38,13 @@ import Testing
     #expect(bounded.statistics.runCount == 3)
   }
 
-  @Test func `a campaign ends when its stop condition becomes true`() {
+  @Test func `a series of random runs ends when its stop condition becomes true`() {
     var campaign = Campaign()
     campaign.search(from: 1, jobs: 1) { $0.statistics.runCount == 2 }
     #expect(campaign.statistics.runCount == 2)
   }
 
-  @Test func `a campaign abandons an overlong run and can be stopped in mid-run`() {
+  @Test func `a random run is abandoned at the step limit, or earlier if asked to stop`() {
     // With this seed, a client is forced to retry so often that it waits for days of simulated
     // time.
     let rules: RuleSet = [.timeout, .resend, .reconnect]
@@ -61,7 +62,7 @@ import Testing
   }
 
   @Test(arguments: [Rule.committed, .proofsInViewChange])
-  func `a campaign finds a violation with a rule off and minimises it to a scenario`(
+  func `a violation found by random runs is minimised to a replayable scenario`(
     rule: Rule
   ) throws {
     var rules = RuleSet()
@@ -83,7 +84,7 @@ import Testing
     #expect(!player.passed)
   }
 
-  @Test func `a campaign finds a liveness failure and minimises it to a replayable scenario`()
+  @Test func `a liveness failure found by random runs is minimised to a replayable scenario`()
     throws
   {
     var campaign = Campaign(rulesOff: [.resend, .reconnect])
@@ -100,7 +101,7 @@ import Testing
     #expect(player.outcomes.count == 1 && !player.passed)
   }
 
-  @Test func `a campaign finds a lagging replica when the reconnect rule is off`() throws {
+  @Test func `random runs find a lagging replica if catching up on reconnection is disabled`() throws {
     var campaign = Campaign(rulesOff: [.reconnect])
     campaign.run(seeds: 1...100) { $0.failure != nil }
     let failure = try #require(campaign.failure, "100 walks without reconnect went well")
@@ -108,7 +109,7 @@ import Testing
     #expect(RandomWalk.outcome(of: failure.seed).isSuccess)
   }
 
-  @Test func `the minimiser ends when its stop condition becomes true`() throws {
+  @Test func `minimising a failed run ends when the stop condition becomes true`() throws {
     var campaign = Campaign(rulesOff: [.committed])
     campaign.run(seeds: 1...300) { $0.failure != nil }
     let failure = try #require(campaign.failure)

@@ -18,8 +18,8 @@ import Testing
     #expect(campaign.statistics.livenessFailures == 0 && campaign.statistics.abandonedRuns < 4)
   }
 
-  /// The limit of 4,000 runs comes from the model used to design these protocols, which found a
-  /// violation for each rule within that many runs.
+  /// The limit is 4,000 runs because the design model of these protocols found a violation for each
+  /// disabled rule within that many runs.
   @Test(arguments: [
     (Rule.recoveringSilent, ReplicationProtocol.vr), (.latestNormalView, .vr),
     (.lastNormalOnNormal, .vr), (.transferKeepsLog, .vr), (.logInOrder, .vr),

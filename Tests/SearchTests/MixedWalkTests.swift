@@ -7,18 +7,20 @@ import Testing
 
 @testable import pbftscope
 
-/// Runs the first seeds of the `soak --mixed` command.
-@Suite struct `Random runs with features combined` {
+/// Tests the first seeds of `soak --mixed`, the command whose random runs enable several optional
+/// protocol features at once.
+@Suite struct `Random runs that combine optional protocol features` {
   @Test(arguments: 0..<2)
-  func `random runs that combine features keep every invariant, and all replicas catch up`(
+  func `random runs that combine optional protocol features stay safe and live`(
     part: Int
   ) {
     var reconfigured: [(settings: Settings, size: Int)] = []
-    // Regression seeds: the first leaves a replica behind with a conflicting proposal, and the
-    // second with a conflicting vote.
+    // These are regression seeds. With the first, a replica falls behind while it holds a
+    // conflicting proposal. With the second, a replica falls behind with a conflicting vote.
     let conflictSeed: UInt64 = part == 0 ? 22_038 : 5_021_215
-    // Regression seeds for two rare cases: a proposal arrives too late for the clock bound, and
-    // only one correct replica has executed a batch.
+    // These regression seeds cover two rare cases. In the first, a proposal arrives so late that
+    // its time is outside the allowed clock difference. In the second, only one correct replica has
+    // executed a batch.
     let rareCaseSeed: UInt64 = part == 0 ? 44_464 : 41_439
     for seed in Seeds.part(part, of: 2, outOf: 300) + [conflictSeed, rareCaseSeed] {
       var walk = RandomWalk(seed: seed, mixed: true, optimised: seed != conflictSeed)
@@ -43,7 +45,7 @@ import Testing
   }
 
   @Test
-  func `a random run finds that one Byzantine replica stalls view changes in release 93a83adb`()
+  func `a random run finds the view-change stall when emulating an earlier release`()
     throws
   {
     var legacyWalk = RandomWalk(seed: 13, mixed: true, like: .third)

@@ -54,7 +54,7 @@ import Testing
     #expect(try neededFaults("not alice/1 accepted", in: history) == ["crash R1", "crash R2"])
   }
 
-  @Test func `fault minimisation looks past the current step and may need no fault at all`() throws
+  @Test func `fault minimisation blames no fault for a later condition that holds without faults`() throws
   {
     var history = try playScenario(
       "", "request alice put x 1", "run 10ms", "crash R3", "restart R3", "run 2s")
@@ -62,7 +62,7 @@ import Testing
     #expect(try neededFaults("alice/1 accepted", in: history) == [])
   }
 
-  @Test func `fault minimisation counts an attack's disabled rule as a needed fault`() throws {
+  @Test func `fault minimisation reports that an attack depends on a rule being disabled`() throws {
     var history = try playScenario("", "delay R3>bob 1ms", "rule prepared off")
     for command in try #require(history.world.search().attack).commands {
       try history.perform(command)

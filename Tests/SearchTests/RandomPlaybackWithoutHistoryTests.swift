@@ -19,7 +19,8 @@ import Testing
     var error: LanguageError?
 
     init(_ scenario: Scenario, keepingPast: Bool) {
-      // `withRules` plays the scenario with all rules on, skipping commands that no longer apply.
+      // With `isControlRun`, the scenario is played with all rules on, and commands that no longer
+      // apply are skipped.
       var player = ScenarioPlayer(scenario, isControlRun: true, keepingPast: keepingPast)
       do throws(LanguageError) { try player.play { traceEvents += $1 } } catch {
         self.error = error

@@ -40,7 +40,7 @@ import Testing
   }
 
   @Test(arguments: [Rule.committed, .proofsInViewChange])
-  func `random runs detect a disabled rule, and the reference checker agrees`(rule: Rule) {
+  func `with a safety rule off, both invariant checkers find the same violations`(rule: Rule) {
     var violatingRuns = 0
     for seed in UInt64(1)...300 {
       var rules = RuleSet()

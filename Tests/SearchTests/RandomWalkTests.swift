@@ -3,7 +3,7 @@ import Search
 import Simulation
 import Testing
 
-@Suite struct `A random walk` {
+@Suite struct `Fault injection in random runs` {
   @Test func `random runs cover the fault kinds and are reproducible from their seed`() {
     var replicaFaults: Set<FaultKind> = []
     var clientFaults: Set<String> = []

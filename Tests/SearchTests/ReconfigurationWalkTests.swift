@@ -6,7 +6,7 @@ import Testing
 
 @testable import pbftscope
 
-/// Replicas join and leave while other faults are being injected.
+/// Tests random runs in which replicas join and leave while faults are injected.
 @Suite struct `Random runs with reconfiguration` {
   static let parts = 4
   static let seedCount = 400

@@ -23,7 +23,8 @@ struct ReferenceProtocolChecker {
   private(set) var viewsEntered = 0
   private(set) var executions = 0
 
-  /// Records the events of the clients and of the replicas that were correct throughout `walk`.
+  /// Records the events of the clients, and of the replicas that were correct throughout the random
+  /// run `walk`.
   init(_ walk: RandomWalk) {
     serviceChecker = ReferenceServiceChecker(faultyClient: walk.faultyClient)
     record(

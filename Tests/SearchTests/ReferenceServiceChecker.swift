@@ -1,7 +1,8 @@
 import PBFT
 import Simulation
 
-/// Recomputes the service invariants naively from the trace.
+/// Recomputes the invariants of the replicated service, such as exactly-once execution, naively
+/// from a run's events.
 struct ReferenceServiceChecker {
   private struct Execution {
     let replica: ReplicaID
@@ -18,7 +19,8 @@ struct ReferenceServiceChecker {
   private(set) var violated: Set<Invariant> = []
   /// The faulty client, if any.
   ///
-  /// It gets no guarantees, and it may sign requests that the trace does not record as requested.
+  /// The results that this client accepts are not checked, and it may sign requests that have no
+  /// `requested` event in the trace.
   private let faultyClient: ClientID?
 
   init(faultyClient: ClientID?) { self.faultyClient = faultyClient }

@@ -3,8 +3,8 @@ import Search
 import Simulation
 import Testing
 
-@Suite struct `Ed25519 and the ideal signature scheme` {
-  @Test func `both signature schemes give the same events and verification results`() {
+@Suite struct `Real Ed25519 signatures compared with simulated signatures` {
+  @Test func `real and simulated signatures give the same events and verification results`() {
     var samples: [Message.Kind: Message] = [:]
     var rejected = 0
     for seed in UInt64(1)...16 {
@@ -26,8 +26,9 @@ import Testing
     for message in samples.values { checkVerdicts(on: message) }
   }
 
-  /// Checks how `message` verifies when it is signed correctly, with another replica's key, with
-  /// corrupted bytes, and after the key of its epoch was erased.
+  /// Checks the verification result of `message` when it is signed in four ways: correctly, with
+  /// another replica's key, with corrupted signature bytes, and by a signer that has erased the key
+  /// of the message's epoch.
   private func checkVerdicts(on message: Message) {
     let variants = Scheme.allCases.map { scheme in
       let authorSigner = Signer(owner: message.author, seed: 1, scheme: scheme)

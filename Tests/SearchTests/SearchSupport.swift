@@ -5,7 +5,7 @@ import Search
 import Simulation
 import Testing
 
-/// Plays the scenario `lines` in a cluster with ideal signatures and returns the history.
+/// Plays the scenario `lines` in a cluster with simulated signatures, and returns the history.
 func playScenario(_ settings: String, _ lines: String...) throws -> History {
   let text = (["world scheme=ideal \(settings)", "expect not violated"] + lines).joined(
     separator: "\n")
@@ -40,7 +40,7 @@ extension World {
     for command in attack.commands {
       _ = try world.perform(command)
       peakFaultCount = max(peakFaultCount, world.faultCount)
-      // Every command can be written to a file.
+      // Every command must survive printing and parsing, so that the attack can be saved to a file.
       #expect(try Command(parsing: command.text, in: Vocabulary(configuration)) == command)
     }
     #expect(world.holds(attack.goal))

@@ -165,7 +165,7 @@ import Testing
   }
 
   @Test(arguments: 0..<4)
-  func `a randomly edited session loads, or gives a one-line error and a loadable part`(part: Int)
+  func `a randomly edited session loads in full, or up to the line that its error names`(part: Int)
     throws
   {
     for seed in Seeds.part(part, of: 4, outOf: 16) {
@@ -194,7 +194,7 @@ import Testing
             fail("nothing is loaded: \(sentence)", seed)
             continue
           }
-          // The part that the error offers must load.
+          // The part of the file that the error reports as loadable must really load.
           let reloaded = try SessionReader.read(
             Self.text(lines), limit: 3_000, upTo: error.firstUnloadableLine)
           #expect(reloaded.history.world == loaded.history.world, "PBFT_SEED=\(seed)")

@@ -51,7 +51,8 @@ import Testing
       var lengths: Set<Int> = []
       for round in 0..<100 {
         user.act()
-        // Usually write after every action, as the journal does, but sometimes after several.
+        // Usually write after every action, as the autosave journal does, but sometimes only after
+        // several actions.
         if round % 7 == 3 { continue }
         let lines = writer.lines(user.history, reached: user.reachedStops)
         lengths.insert(lines.count)
@@ -76,7 +77,8 @@ import Testing
     var writer = SessionWriter()
     #expect(writer.lines(history) == [])
     func checkLine() -> String { "check \(history.step)" }
-    /// The new lines, without hashes and the final checksum.
+    /// Returns the lines that the writer adds to the session, without hashes and the final
+    /// checksum.
     func newLines(_ stops: [ReachedStop] = []) -> [String] {
       writer.lines(history, reached: stops).dropLast().map { String($0.split(separator: " ~")[0]) }
     }
@@ -144,7 +146,7 @@ import Testing
     #expect(loaded.history.branch == 2 && loaded.history.world == history.world)
   }
 
-  @Test func `a session can branch by waiting where the original branch has an event`() throws {
+  @Test func `a branch that begins with a wait instead of an event can be saved and loaded`() throws {
     let scenario = Scenario(configuration: Configuration(seed: 1, scheme: .ideal), lines: [])
     let text =
       scenario.text + "session 1 \"0.1\"\n"

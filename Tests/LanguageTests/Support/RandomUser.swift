@@ -8,9 +8,13 @@ struct RandomUser {
   private var generator: SyntaxGenerator
   let scenario: Scenario
   private(set) var history: History
-  /// The stops reached so far, each with its number, the stable ID of its branch and its step.
+  /// The scenario's `stop` lines (pauses) reached so far.
+  ///
+  /// Each entry has the stop's number, and the branch ID and step at which it was reached.
   private var stops: [(number: Int, branch: Int, step: Int)] = []
-  /// Splits each operation into random slices of work, or nil to run each operation in one go.
+  /// Runs each command in several parts of random size.
+  ///
+  /// If nil, each command runs without interruption.
   var slicer: RandomSlicer?
   /// One line per command: its event count and final step, or the error that rejected the command.
   private(set) var transcript: [String] = []
@@ -33,7 +37,9 @@ struct RandomUser {
     history = History(scenario.configuration, limit: 1_500)
   }
 
-  /// The positions at which the scenario's stops were reached, omitting deleted branches.
+  /// The branch and step at which each `stop` line of the scenario was reached.
+  ///
+  /// Stops on deleted branches are omitted.
   var reachedStops: [ReachedStop] {
     stops.compactMap { stop in
       history.branches.firstIndex { $0.id == stop.branch }.map {
@@ -42,7 +48,8 @@ struct RandomUser {
     }
   }
 
-  /// Performs one random command, moves in time, or marks the next stop as reached.
+  /// Performs one random command, moves in time, or marks the scenario's next `stop` line as
+  /// reached.
   mutating func act() {
     switch generator.below(20) {
     case 0...8: perform(ResumableOperation(command()))

@@ -4,8 +4,10 @@ import Simulation
 /// Generates random commands and conditions of every form.
 struct SyntaxGenerator {
   var random: SplitMix64
-  /// The cluster size, if generated values must be small enough to be meaningful in a short run of
-  /// that cluster.
+  /// The size of the cluster that the generated commands will run on.
+  ///
+  /// If set, replica IDs, sequence numbers and durations are kept small enough to have an effect in
+  /// a short run.
   var replicaCount: Int?
 
   init(seed: UInt64) { random = SplitMix64(seed) }
@@ -64,7 +66,10 @@ struct SyntaxGenerator {
     }
   }
 
-  /// Returns a random link pattern, which may name twin replicas and may filter messages.
+  /// Returns a random link pattern.
+  ///
+  /// The pattern may filter messages, and may name a twin (the second copy of a replica that runs
+  /// twice).
   mutating func link() -> LinkPattern { link(of: maybe { $0.pick(Message.Kind.allCases) }) }
 
   mutating func link(of kind: Message.Kind?) -> LinkPattern {

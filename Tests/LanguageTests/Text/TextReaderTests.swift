@@ -53,7 +53,7 @@ import Testing
     #expect(Array(TextLines(text)) == Self.lines)
   }
 
-  @Test func `the reader keeps surrogate pairs, and line separators inside quotation marks`() throws
+  @Test func `an emoji and a Unicode line separator inside quotation marks are read unchanged`() throws
   {
     let line = "note \"🙂 \\\" \u{2028}\""
     #expect(try read(Self.utf16(line, bigEndian: false), chunkSize: 3) == [line])

@@ -84,7 +84,7 @@ import Testing
     ("step 1 # one", true), ("rule quorum off", true), ("crash R1", false), ("step 1", false),
     ("restart R2", false), ("request alice put x a", false), ("note \"my la", false),
   ])
-  func `an unterminated last session line is read only if it cannot be truncated`(
+  func `a last session line without a newline is ignored if it may have been cut short`(
     line: String, isRead: Bool
   ) throws {
     let session = try #require(Scenario(parsing: "world n=13\nsession 1 \"0.1\"\n" + line).session)

@@ -19,7 +19,8 @@ import Testing
     try testCluster.run(20_000)
     #expect(testCluster.world.replicas.allSatisfy { $0.lastExecuted == n1 })
     #expect(testCluster.replicas(thatEnteredView: 1).isEmpty)
-    // Each side holds 2 of 3 VIEW-CHANGEs: all wait in view 1, and no timer runs.
+    // Each side has only 2 of the 3 VIEW-CHANGE messages needed, so every replica waits for view 1
+    // with no timer running.
     for replica in testCluster.world.replicas {
       #expect(replica.view == View(1) && !replica.isActive)
       #expect(replica.viewChangeTimer == nil)
@@ -142,7 +143,7 @@ import Testing
   }
 
   @Test
-  func `a lagging replica adopts a stable checkpoint whose proof needs a silent replica's vote`()
+  func `a lagging replica adopts a stable checkpoint although one of its signers is silent`()
     throws
   {
     var testCluster = TestCluster()
