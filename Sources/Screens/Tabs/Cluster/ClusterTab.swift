@@ -102,7 +102,7 @@ extension ClusterDrawing {
     history.visit(1...history.step) { events in events.forEach(body) }
   }
 
-  /// The plain-mode status lines of all replicas.
+  /// The status of all replicas as lines of text, for the line-based `--plain` mode.
   fileprivate var replicaLines: [String] {
     if !world.supports(.certificates) {
       return (formatter.leaderChangeTables(in: world).first?.plainLines ?? []) + phaseLines

@@ -21,7 +21,7 @@ struct LogEntry {
   var isTwin: Bool = false
   /// Whether the event happened in the last step.
   var isNew: Bool = false
-  /// The STATUS traffic that the entry summarises; nil for unrelated events.
+  /// The run of STATUS messages and responses that this entry summarises; nil for any other event.
   var statusGroup: StatusGroup?
   /// The number of repeated events that the entry represents.
   var count: Int = 1
@@ -29,8 +29,10 @@ struct LogEntry {
   /// The suffix for a repeated event, such as ` x5`.
   var countText: String { count > 1 ? " x\(count)" : "" }
 
-  /// Returns whether both entries can be merged into one line; with `showsVerdicts`, their verdicts
-  /// must match too.
+  /// Returns whether both entries can be merged into one line.
+  ///
+  /// With `showsVerdicts`, two received messages must also have been accepted or rejected by the
+  /// same rule.
   func repeats(_ other: LogEntry, showsVerdicts: Bool) -> Bool {
     if statusGroup != nil || other.statusGroup != nil {
       return statusGroup != nil && other.statusGroup != nil
@@ -60,12 +62,13 @@ struct LogEntry {
 
 /// A log in which repeats of an event are merged into one line.
 ///
-/// Repeats may alternate, as the VIEW-CHANGEs of two replicas do, but are never merged across an
-/// event that happened once.
+/// Interleaved repeats are merged too, such as the resent VIEW-CHANGEs of two replicas. An event
+/// that happened only once separates the repeats before it from those after it.
 struct FoldedLog {
   /// The merged entries, newest first.
   private(set) var entries: [LogEntry] = []
-  /// The number of leading entries into which no earlier event can be merged.
+  /// The number of entries, counted from the newest, that are complete: no older event can be
+  /// merged into them.
   private(set) var finalEntryCount: Int = 0
 
   /// Merges the repeats among the latest events of a log.

@@ -4,7 +4,8 @@ internal import Explanations
 internal import PBFT
 internal import Simulation
 
-/// The card of one replica on the Cluster tab: its status, its sequence numbers and its log.
+/// The bordered box that shows one replica on the Cluster tab: its status, its sequence numbers and
+/// its log.
 struct ReplicaCard {
   /// A line in the card's section of sequence numbers.
   struct Line {
@@ -12,7 +13,7 @@ struct ReplicaCard {
     var sequence: SequenceNumber?
   }
 
-  /// The lines of one sequence number, for each replica.
+  /// The lines that describe one sequence number, in every replica's card.
   struct Block {
     /// The sequence number; nil for the row that summarises everything up to the latest stable
     /// checkpoint.
@@ -33,7 +34,9 @@ struct ReplicaCard {
 }
 
 extension ClusterDrawing {
-  /// A card for each region; all show the same sequence numbers on the same rows, so that they can be compared.
+  /// Returns one replica card per region.
+  ///
+  /// All cards show the same sequence numbers on the same rows, for easy comparison.
   func cards(in regions: [Region]) -> [ReplicaCard] {
     guard !regions.isEmpty else { return [] }
     let ids: [ReplicaID] = world.machines
@@ -44,7 +47,8 @@ extension ClusterDrawing {
       extraProgressLabels($0, width: width).map { ReplicaCard.Line(spans: [$0]) }
     }
     let extraRows: Int = extras.map(\.count).max() ?? 0
-    // Sequence numbers may take rows from the log, but not its heading and its last line.
+    // The sequence numbers may take space from the log, but must leave it two rows: its heading and
+    // its newest line.
     let (blocks, hiddenCount): ([ReplicaCard.Block], Int) = blocks(
       width: width,
       rows: (availableRows < 6 ? availableRows : min(availableRows - 2, max(availableRows / 2, 6)))
@@ -69,10 +73,10 @@ extension ClusterDrawing {
     }
   }
 
-  /// Returns a block for each sequence number that fits, in ascending order, and the count of those
-  /// left out.
+  /// Returns the lines for each sequence number that fits, in ascending order, and how many numbers
+  /// were left out.
   ///
-  /// If not all fit, only the most important one shows its votes.
+  /// If space is short, votes are shown only for the most important sequence number.
   private func blocks(width: Int, rows: Int) -> (blocks: [ReplicaCard.Block], hidden: Int) {
     let (candidates, inUseCount): ([SequenceNumber], Int) = sequencesByImportance
     let faulty: [ReplicaID] = world.machines.filter(world.isFaulty)
@@ -187,8 +191,8 @@ extension ClusterDrawing {
       let badge: Span = scene.badge(progress, padded: padded)
       return badge.columns > 0 ? [sequenceLabel, badge, " "] : [sequenceLabel]
     }
-    // If the phase was reached in an earlier view, name that view on the line below if it is free,
-    // and otherwise after the phase.
+    // If the phase was reached in an earlier view, name that view: on the next line if no votes are
+    // shown there, otherwise beside the phase.
     let viewNote: Span? =
       hasDetail && progress.votes == nil
       ? progress.earlierView.map { Span(formatter.phrase(in: $0), .quiet) } : nil
@@ -205,8 +209,8 @@ extension ClusterDrawing {
     ]
   }
 
-  /// Returns labels for a replica's view-change votes, waiting reads, checkpoint and twin instance,
-  /// where they apply.
+  /// Returns labels for a replica's view-change votes, waiting reads, checkpoint and twin (second
+  /// running copy), if it has any.
   func extraProgressLabels(_ id: ReplicaID, width: Int) -> [Span] {
     guard !world.isCrashed(id) else { return [] }
     let viewChange: Span? = world.viewChangeVotes(at: id).map {

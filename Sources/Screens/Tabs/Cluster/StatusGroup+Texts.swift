@@ -3,7 +3,8 @@ internal import Language
 internal import PBFT
 
 extension StatusGroup {
-  /// Summaries of the group's message counts and senders, longest first.
+  /// Alternative summaries of the group's message counts and senders, from longest to shortest, so
+  /// that one fits.
   var texts: [String] {
     let names: String = (statusCount + answerCount == 0 ? timerOwners : senders).map(\.description)
       .joined(

@@ -20,22 +20,23 @@ enum CompareAction: TabAction {
 }
 
 extension CompareTab {
-  /// The scene of another protocol, if one is shown in full.
+  /// Returns the drawing state of the compared protocol that fills the tab; nil if there is none,
+  /// or it is the main simulation.
   func openedScene(in scene: Scene) -> Scene? {
     guard isExpanded, mirroredSimulations.indices.contains(selectedIndex - 1) else { return nil }
     let history: History = mirroredSimulations[selectedIndex - 1].history
     return Scene(scene, showing: (history, logs[selectedIndex - 1], history.previousWorld))
   }
 
-  /// The other protocols that have violated an invariant; empty while one protocol is shown in
-  /// full.
+  /// The compared protocols, other than the main one, that have violated an invariant; empty while
+  /// one protocol fills the tab.
   var violatedProtocols: [ReplicationProtocol] {
     !isExpanded
       ? mirroredSimulations.filter { !$0.world.violations.isEmpty }.map(\.protocol) : []
   }
 
-  /// Returns an error message if the action is blocked because another protocol is shown in full,
-  /// which is read-only.
+  /// Returns an error message if the action is not allowed while a compared protocol fills the tab,
+  /// because that display is read-only.
   func rejection(of action: Action) -> String? {
     guard isExpanded, selectedIndex > 0 else { return nil }
     let inspects: Bool =
@@ -50,7 +51,8 @@ extension CompareTab {
   /// Moves the other protocols' simulations to the main simulation's current point in time.
   mutating func synchronise(with scene: Scene) {
     guard scene.world.supports(.inspection) else { return mirroredSimulations = [] }
-    // The protocols that the scenario names, or else all others.
+    // Compare with the protocols that the scenario names or, if it names none, with every other
+    // protocol.
     let namedProtocols: [ReplicationProtocol] = scene.lesson?.scenario.otherProtocols ?? []
     let others: [ReplicationProtocol] =
       namedProtocols.isEmpty

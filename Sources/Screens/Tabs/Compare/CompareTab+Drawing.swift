@@ -16,7 +16,7 @@ struct CompareDrawing: Drawing {
       return tab.selectedIndex == 0 ? parts : parts.map(\.withoutClicks)
     }
     let scenes: [Scene] = comparedScenes
-    // If any protocol has a conflict, every column shows that sequence number.
+    // If replicas of any protocol disagree about a sequence number, every column shows that number.
     let conflict: SequenceNumber? = scenes.lazy.compactMap(\.world.sequenceInConflict).first
     return zip(bodyLayout.tabArea.columns(scenes.count), scenes.indices).map { region, index in
       ScreenPart(
@@ -30,12 +30,12 @@ struct CompareDrawing: Drawing {
     }
   }
 
-  /// The columns as text tables, for plain mode.
+  /// Each protocol's column as a text table, for the line-based `--plain` mode.
   var compareTabColumns: [TextTable] {
     comparedScenes.enumerated().map { comparedColumn($1, $0, rows: 8).table }
   }
 
-  /// A scene for each protocol, starting with the main simulation.
+  /// The drawing state for each compared protocol, starting with the main simulation.
   var comparedScenes: [Scene] {
     // Give each request the same label in all columns, even in a protocol that has not seen the
     // request yet.

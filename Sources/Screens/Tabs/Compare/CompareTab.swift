@@ -6,8 +6,10 @@ internal import Simulation
 /// The Compare tab: simulations of other protocols that receive the same commands at the same
 /// times, side by side.
 struct CompareTab: TabDefinition {
+  /// One simulation per other protocol; each replays the commands of the main simulation.
   var mirroredSimulations: [MirroredSimulation] = []
-  /// The message log of each mirrored simulation, used to draw its diagram.
+  /// The message log of each entry in `mirroredSimulations`, from which its sequence diagram is
+  /// drawn.
   var logs: [MessageLog] = []
   /// The index of the selected column; 0 is the main simulation, which the other tabs show.
   var selectedIndex = 0

@@ -30,7 +30,8 @@ enum DiagramAction: TabAction {
 
 extension DiagramDrawing {
   var diagramIndex: DiagramIndex {
-    // Updating the copy is free if the shared message log is already up to date.
+    // Bring a local copy of the message log up to date; this costs nothing if the log is already
+    // current.
     var log: MessageLog = scene.lookups.messages
     log.follow(history)
     return DiagramIndex(log, in: world)

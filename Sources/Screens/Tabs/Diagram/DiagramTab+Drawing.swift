@@ -77,8 +77,8 @@ struct DiagramDrawing: Drawing {
       let diagram: MessageDiagram = shownDiagram
       let layout: DiagramLayout = makeLayout(diagram)
       drawDiagram(&buffer, diagram, layout)
-      // Draw the request's cost below the last timeline if a row is free there, and otherwise in
-      // the caption.
+      // Draw the request's message cost below the last timeline if a row is free there, and
+      // otherwise in the caption.
       let plot: Region = layout.plot
       let lastLine: Int = layout.nodes.compactMap(layout.y).max() ?? plot.y
       let costs: [String] = scene.tab == .diagram ? costSummaries(diagram) : []
@@ -96,7 +96,10 @@ struct DiagramDrawing: Drawing {
     }
   }
 
-  /// The cost of the diagram's first request once its client has accepted a result, the longest wording first.
+  /// Returns alternative texts for the message cost of the diagram's first request, from longest to
+  /// shortest.
+  ///
+  /// The list is empty until the client has accepted a result.
   private func costSummaries(_ diagram: MessageDiagram) -> [String] {
     let requests: [RequestName] = diagram.arrows.compactMap {
       if case .reply(let reply) = $0.message {
@@ -135,8 +138,9 @@ struct DiagramDrawing: Drawing {
     drawArrows(&buffer, diagram, layout)
   }
 
-  /// Returns a replica's name and, if it fits, its phase, or its view when the diagram has no
-  /// sequence number.
+  /// Returns the label beside a replica's timeline: its name and, if there is space, its phase.
+  ///
+  /// A diagram without a sequence number shows the replica's view in place of the phase.
   private func lineLabel(_ id: ReplicaID, _ n: SequenceNumber?, _ size: Size) -> [[Span]] {
     guard size.columns >= 14, !world.isCrashed(id) else {
       return [
@@ -165,7 +169,7 @@ struct DiagramDrawing: Drawing {
   private func drawHeadings(
     _ buffer: inout CellBuffer, _ diagram: MessageDiagram, _ layout: DiagramLayout
   ) {
-    // In a conflict, colours identify the requests, so the headings are not coloured.
+    // When two requests conflict, colours tell them apart, so the headings are left uncoloured.
     let names: [String] = formatter.headings(of: diagram)
     var headings: [(position: Double, span: Span)] = diagram.columns.enumerated().map {
       index, kind in
@@ -331,7 +335,8 @@ extension DiagramDrawing {
   }
 
   func drawArrows(_ buffer: inout CellBuffer, _ diagram: MessageDiagram, _ layout: DiagramLayout) {
-    // Marks are drawn on top of all lines, in ascending order of rank.
+    // Symbols such as arrowheads are drawn after all lines; where two overlap, the higher rank
+    // wins.
     var marks: [(rank: Int, cell: Position, span: Span)] = []
     // Where lines cross, the last one drawn colours the cell. Draw the conflicting request last,
     // and tentative replies after the COMMITs that share their column.

@@ -2,7 +2,8 @@ internal import Cells
 internal import Evidence
 internal import PBFT
 
-/// The Diagram tab: the figure of the PBFT paper, for one request or view change of the run.
+/// The Diagram tab: a message diagram in the style of the PBFT paper, for one request or view
+/// change of the run.
 struct DiagramTab: TabDefinition {
   /// The request or view change that the user selected; nil shows the current one.
   var subject: MessageDiagram.Subject?

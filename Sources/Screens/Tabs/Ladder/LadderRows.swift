@@ -2,12 +2,16 @@ internal import Evidence
 internal import Language
 internal import Simulation
 
-/// The rows of the Ladder tab around the selected one, found in the history a few chunks at a time.
+/// The sequence diagram's rows around the selected row.
+///
+/// They are loaded from the history a few chunks of steps at a time.
 struct LadderRows: Sendable {
   var filter = LadderFilter()
   /// The selected row; nil selects whichever row is newest.
   var selected: SequenceDiagramIndex?
-  /// The rows around the selected one, oldest first; more than any screen shows.
+  /// The rows around the selected row, oldest first.
+  ///
+  /// More are loaded than any screen can show.
   private(set) var loadedRows: [SequenceDiagramRow] = []
   /// The index of the selected row in `loadedRows`.
   private(set) var selectedIndex = 0
@@ -15,11 +19,12 @@ struct LadderRows: Sendable {
   private(set) var hasMoreRows = (before: false, after: false)
   /// The number of matching rows counted so far; nil without a filter.
   private(set) var count: Int?
-  /// Whether some rows are still being looked up.
+  /// Whether some rows have yet to be loaded from the history.
   private(set) var isLookingUp = false
   private(set) var cache = SequenceDiagramCache()
   /// For each chunk, the last step counted and the number of rows that match the filter.
   private var counts: [Int: (last: Int, count: Int)] = [:]
+  /// The filter that `matchCountsByChunk` was computed for.
   private var countedFilter = LadderFilter()
   private var collapsesStatus = false
 
@@ -29,8 +34,10 @@ struct LadderRows: Sendable {
 
   /// The number of rows that are loaded before and after the selected one.
   static let rowsPerSide = 120
-  /// The number of chunks computed per input, chosen so that they and a jump fit in one frame at 60
-  /// frames per second.
+  /// The number of chunks to compute after each key press or tick.
+  ///
+  /// This many chunks, plus a jump to another step, take less than one frame at 60 frames per
+  /// second.
   static let chunksPerInput = 3
 
   /// Loads the rows for the history's current step.
@@ -39,7 +46,8 @@ struct LadderRows: Sendable {
   mutating func update(_ history: History, inFlight: [Int: Envelope], foldsStatus: Bool) {
     collapsesStatus = foldsStatus && !filter.isActive
     let lastCommonStep = cache.synchronise(with: history)
-    // Another branch may have a different row at this position.
+    // Clear a selection that lies past the fork, because the current branch may have a different
+    // row there.
     if let position = selected, position.step > lastCommonStep { selected = nil }
     if countedFilter != filter { counts = [:] }
     for chunkIndex in counts.keys.sorted() where (counts[chunkIndex]?.last ?? 0) > lastCommonStep {
@@ -58,7 +66,8 @@ struct LadderRows: Sendable {
     cache.evict(farFrom: SequenceDiagramCache.chunkIndex(of: selected?.step ?? history.step))
   }
 
-  /// Returns a chunk from the cache, or computes it if the budget allows; otherwise returns nil.
+  /// Returns a chunk from the cache, or computes it and decrements `chunkBudget`; returns nil if
+  /// that budget is used up.
   private mutating func chunk(
     _ chunkIndex: Int, _ history: History, _ budget: inout Int
   ) -> SequenceDiagramChunk? {
@@ -119,8 +128,8 @@ struct LadderRows: Sendable {
       after = Array(folded(after + matchingRows).prefix(Self.rowsPerSide + 1))
     }
     hasMoreRows = (before.count > Self.rowsPerSide, after.count > Self.rowsPerSide)
-    // Collapse again after joining, because the selected row may be inside a run of STATUS
-    // messages.
+    // Collapse STATUS messages again after joining the two lists, because a run of them may span
+    // the selected row.
     loadedRows = folded(Array(before.suffix(Self.rowsPerSide) + after.prefix(Self.rowsPerSide)))
     // If the selected row is no longer listed, use the nearest earlier row.
     selectedIndex = loadedRows.lastIndex { $0.position <= anchor } ?? 0
@@ -136,7 +145,7 @@ struct LadderRows: Sendable {
     _ history: History, _ inFlight: [Int: Envelope], _ budget: inout Int
   ) {
     let end = SequenceDiagramCache.chunkIndex(of: history.step)
-    // Spend the budget on the rows nearest the selection first.
+    // Only a few chunks can be computed per call, so start with the rows nearest the selection.
     for diagramRow in loadedRows.indices.sorted(by: {
       abs($0 - selectedIndex) < abs($1 - selectedIndex)
     }).map({

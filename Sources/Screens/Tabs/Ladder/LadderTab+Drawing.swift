@@ -5,7 +5,9 @@ internal import Simulation
 
 /// The regions of the Ladder tab.
 struct LadderLayout {
-  /// The heading is empty without a filter, and the legend is empty on a short screen.
+  /// The areas of the tab, from top to bottom.
+  ///
+  /// The heading has no rows without a filter, and the legend none on a short screen.
   let heading, names, rows, legend: Region
   /// The scroll bar, which shows which steps are visible.
   let scrollBar: Region
@@ -128,7 +130,8 @@ struct LadderDrawing: ClickableDrawing {
     }
   }
 
-  /// Returns the cell of a message copy's arrowhead; nil if its row is not visible.
+  /// Returns the screen cell of the arrowhead for the message with this ID; nil if its row is not
+  /// visible.
   func arrowheadRegion(ofCopy id: Int, _ region: Region) -> Region? {
     let rows = LadderLayout(region, hasHeading: tab.rows.filter.isActive).rows
     let diagram = visibleSequenceDiagram(rows.rows)

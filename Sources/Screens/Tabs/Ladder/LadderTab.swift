@@ -23,7 +23,8 @@ struct LadderTab: TabDefinition {
       "filter by message type, replica or client, sequence number or view", rank: 2),
   ]
 
-  /// In plain mode, each replica's log replaces this tab.
+  /// This tab adds no commands to the line-based `--plain` mode, where `log` lists a replica's
+  /// messages instead.
   static let queries: [TabQuery] = []
 
   static let listsMessages: Bool = true

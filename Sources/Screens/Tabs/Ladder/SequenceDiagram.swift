@@ -4,21 +4,22 @@ internal import Explanations
 internal import PBFT
 internal import Simulation
 
-/// The rows of a sequence diagram that are to be drawn, with what is known about their message
-/// copies.
+/// The rows of a sequence diagram that are to be drawn, with the history chunks that record whether
+/// each message arrived.
 struct SequenceDiagram {
   /// The rows to draw, oldest first.
   let diagramRows: [SequenceDiagramRow]
   let chunks: [SequenceDiagramChunk]
   var selected: SequenceDiagramIndex?
-  /// Whether each copy's arrival time is shown where it fits.
+  /// Whether a message's arrival time is shown beside each arrowhead, where it fits.
   var showsArrivalTimes = false
 }
 
-/// Draws the sequence diagram, with one lane per node and one row per message to all its
-/// recipients.
+/// Draws the sequence diagram.
+///
+/// Each node has a vertical lane, and each message has one row with arrows to all its recipients.
 extension LadderDrawing {
-  /// Draws the lane names, the lanes and the rows.
+  /// Draws each node's name and vertical line (its lane), and the message rows across them.
   func drawDiagramRows(
     _ buffer: inout CellBuffer, _ headerY: Int, _ lanes: SequenceDiagramLanes,
     _ diagram: SequenceDiagram
@@ -111,7 +112,8 @@ extension LadderDrawing {
     _ y: Int,
     _ lanes: SequenceDiagramLanes, _ sender: Int
   ) {
-    // A withheld copy never left its sender, so it gets no line.
+    // A message that its sender withheld from a recipient was never sent, so draw no line to that
+    // recipient.
     let recipientLanes = zip(diagramRow.copies, outcomes).compactMap { copy, outcome in
       outcome.category == .withheld ? nil : lanes.lane(of: copy.to)
     }
@@ -211,14 +213,15 @@ extension LadderDrawing {
     }
     switch message {
     case .prePrepare, .prepare, .commit:
-      // The shorter labels keep the view number for as long as possible.
+      // Only the very shortest label omits the view number.
       let view = message.view.map { "\($0) " } ?? ""
       if let n = message.sequence, let digest = message.requestDigest {
         labels.append("\(message.kind.rawValue) \(view)\(n.number):\(scene.requestLabel(digest))")
       }
       labels.append("\(message.kind.abbreviation) \(view)\(scene.subject(message))")
     case .reply where !message.qualifier.isEmpty:
-      // The qualifier is shortened before the name, so that adjacent replies are named alike.
+      // Abbreviate "tentative" and "digest" before abbreviating REPLY, so that adjacent replies
+      // show the same name.
       labels += ["REPLY \(scene.subject(message))", "REPLY"].map { $0 + message.qualifier }
       labels += [" digest", " dig."].map {
         "REPLY" + message.qualifier(tentative: " tent.", digest: $0)
@@ -229,7 +232,7 @@ extension LadderDrawing {
     return labels + [short]
   }
 
-  /// Returns the symbol drawn on the sender's lane, or on the lane where an event happened.
+  /// Returns the symbol that marks a message's sender, or the node at which an event happened.
   func startGlyph(_ diagramRow: SequenceDiagramRow) -> Unicode.Scalar {
     switch diagramRow.content {
     case .message, .folded: glyphs.received

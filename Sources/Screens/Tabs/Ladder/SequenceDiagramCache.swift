@@ -1,11 +1,11 @@
 internal import Evidence
 internal import Simulation
 
-/// The sequence diagram of a whole branch, computed in chunks on demand.
+/// The sequence diagram of a whole branch, computed on demand in chunks of consecutive steps.
 ///
-/// A chunk is computed only if it is shown, or if it decides the outcome of a message that is
-/// shown, because a chunk costs as much as a jump to one step. Chunks stay cached while time moves
-/// along the branch.
+/// Computing a chunk is as slow as jumping to another step. It is therefore done only for a chunk
+/// that is shown, or in which a shown message arrives or is lost. Chunks stay cached while the user
+/// moves along the branch.
 struct SequenceDiagramCache: Sendable {
   /// The number of steps per chunk, chosen so that each chunk begins at a history snapshot.
   static let stride = History.snapshotInterval
@@ -77,7 +77,7 @@ struct SequenceDiagramCache: Sendable {
 }
 
 extension [SequenceDiagramChunk] {
-  /// Returns the delivery outcome, as of `step`, of one of a row's message copies.
+  /// Returns what has happened, as of `step`, to a row's message on its way to one recipient.
   func outcome(
     of copy: SequenceDiagramRow.Copy, _ diagramRow: SequenceDiagramRow, upTo step: Int,
     inFlight: [Int: Envelope]
@@ -87,7 +87,7 @@ extension [SequenceDiagramChunk] {
     for chunk in self where chunk.lastStep >= diagramRow.position.step && chunk.firstStep <= step {
       chunk.applyEvents(for: copy, of: diagramRow, upTo: step, to: &outcome)
       if outcome.state.isFinal { break }
-      // The copy is still in flight, so later chunks cannot hold its outcome.
+      // The message is still in flight, so later chunks cannot record its arrival or loss.
       if envelope != nil, chunk.lastStep >= step { break }
     }
     if let envelope {
@@ -95,7 +95,7 @@ extension [SequenceDiagramChunk] {
     } else if !outcome.category.isFinal {
       outcome.state.status = .unknown
     }
-    // Mark a copy as overtaken only once it has arrived.
+    // Show that a later message overtook this one only once this one has arrived.
     if !outcome.category.hasArrived { outcome.isOvertaken = false }
     return outcome
   }

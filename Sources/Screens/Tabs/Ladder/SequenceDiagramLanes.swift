@@ -13,12 +13,12 @@ struct SequenceDiagramLanes {
   let labels: Region
   /// The region of the rows, including the timestamps and the labels.
   let region: Region
-  /// The columns from one lane to the next.
+  /// The distance between adjacent lanes, in screen columns.
   let width: Int
   /// The column of the first lane.
   private let firstLaneX: Int
 
-  /// The number of columns for a row's time and the marks on either side.
+  /// The width of a row's timestamp, including the symbols on either side of it.
   static let timeWidth = 7
 
   init(_ region: Region, replicas: [ReplicaID], clients: [ClientID]) {
@@ -45,10 +45,10 @@ struct SequenceDiagramLanes {
     labels = Region(x: end, y: region.y, columns: region.endX - end, rows: region.rows)
   }
 
-  /// The column of a lane.
+  /// Returns the screen column of the lane with the given index.
   func x(_ lane: Int) -> Int { firstLaneX + width * lane }
 
-  /// The lane of a replica or client.
+  /// Returns the index of the lane on which a replica or client is drawn.
   func lane(of principal: Principal) -> Int? {
     if let index = owners.firstIndex(of: principal) { return index }
     if case .client = principal { return owners.firstIndex(of: nil) }
@@ -133,8 +133,8 @@ extension LadderDrawing {
     return world.leads(id) ? Style(.leader) : Style(.plain, .bold)
   }
 
-  /// Returns whether the lane's replica is faulty, crashed and primary, so that a change can be
-  /// highlighted.
+  /// Returns three flags for a replica (faulty, crashed, primary), so that a change in any of them
+  /// can be highlighted.
   private func laneStatusFlags(_ lane: Principal, in world: World) -> [Bool] {
     guard case .replica(let id) = lane else { return [] }
     return [world.isFaulty(id), world.isCrashed(id), world.leads(id)]

@@ -4,14 +4,15 @@ internal import Simulation
 
 /// An action on the Message tab.
 enum MessageAction: TabAction {
-  /// Moves the selection by this many copies or, while the details have the focus, scrolls them by
-  /// this many lines.
+  /// Moves the selection by this many rows in the list of recipients.
+  ///
+  /// If the details pane has the focus, scrolls that instead.
   case move(Int)
-  /// Selects the message copy with this ID.
+  /// Selects one recipient's copy of the message, by its ID.
   case choose(Int)
-  /// Switches the focus between the list of copies and the details.
+  /// Switches the focus between the list of recipients and the details pane.
   case switchPane
-  /// Opens the window for altering the selected copy.
+  /// Opens the window for altering the message to the selected recipient.
   case alter
 
   func perform(on tab: inout MessageTab, _ context: inout ActionContext) {
@@ -26,7 +27,7 @@ enum MessageAction: TabAction {
 }
 
 extension MessageTab {
-  /// Opens the tab on the message copy with the given ID, or on the selected message if `copy` is
+  /// Opens the tab on the message with the given ID, or on the selected message if `messageID` is
   /// nil.
   mutating func show(_ copy: Int?, from selection: SelectedItem, _ context: inout ActionContext) {
     let selected: Int? =
@@ -54,7 +55,7 @@ extension MessageTab {
     syncInFlightSelection(&context)
   }
 
-  /// Scrolls the details of the copy by a number of lines.
+  /// Scrolls the details pane by `distance` lines.
   mutating func scrollDetails(by distance: Int, _ context: inout ActionContext) {
     let maxScroll = MessageDrawing(scene: context.scene, tab: self).maxDetailsScroll
     let target = min(scroll, maxScroll) + distance
@@ -80,8 +81,9 @@ extension MessageTab {
     }
   }
 
-  /// Selects the next or previous copy; past either end of the list, moves to the next or previous
-  /// message sent.
+  /// Selects the message's next or previous recipient.
+  ///
+  /// Past either end of the list, selects the next or previous message sent.
   fileprivate mutating func moveSelection(by distance: Int, _ context: inout ActionContext) {
     guard let sentMessage,
       let currentIndex = sentMessage.copies.firstIndex(where: { $0.id == id })
@@ -118,13 +120,15 @@ extension MessageTab {
         : "no message was sent before this one")
   }
 
-  /// Selects the displayed copy in the shared list of in-flight messages too.
+  /// If the displayed message is in flight, also selects it in the in-flight list that the other
+  /// tabs show.
   fileprivate mutating func syncInFlightSelection(_ context: inout ActionContext) {
     guard let id, context.world.inFlight.contains(where: { $0.id == id }) else { return }
     context.cursor.message = id
   }
 
-  /// Looks up what the tab shows; called after every input.
+  /// Reloads the selected message and its effects from the history if they are out of date; called
+  /// after every input.
   mutating func refresh(_ context: inout ActionContext) {
     guard context.cursor.tab == .message else { return }
     if id == nil { id = defaultMessage(in: context.scene) }
@@ -141,8 +145,8 @@ extension MessageTab {
     if copy?.status.isPending == true { context.cursor.message = id }
   }
 
-  /// Returns the events caused by the selected copy's arrival, such as phase changes, executions
-  /// and sends.
+  /// Returns the events that the selected message caused when it arrived, such as phase changes,
+  /// executions and sends.
   private func findConsequences(in scene: Scene) -> [TraceEvent] {
     guard let copy,
       let arrival = copy.traceEvents.first(where: {
@@ -164,8 +168,9 @@ extension MessageTab {
     }
   }
 
-  /// Opens the alteration window for the displayed copy or, if it has not been sent yet, jumps to
-  /// the step that sends it.
+  /// Opens the window for altering the displayed message.
+  ///
+  /// If the message has not been sent yet, jumps to the step that sends it.
   mutating func beginAltering(_ context: inout ActionContext) {
     if sentMessage == nil, let futureSendStep {
       return context.request(.time(.goTo(step: futureSendStep, branch: nil)))

@@ -30,7 +30,8 @@ struct MessageDrawing: ClickableDrawing {
     drawDetails(&buffer, layout, selectedCopy)
   }
 
-  /// Draws the selected copy's details below a divider that names the copy.
+  /// Draws the details of the message to the selected recipient, below a divider that shows its ID
+  /// and that recipient.
   private func drawDetails(_ buffer: inout CellBuffer, _ layout: MessageLayout, _ copy: SentCopy) {
     let isDetailsFocused = tab.isDetailsFocused
     buffer.horizontalLine(
@@ -91,8 +92,9 @@ struct MessageDrawing: ClickableDrawing {
     ]
   }
 
-  /// Returns the title row: the message, its sender, its send time, and the number of versions if
-  /// the copies differ.
+  /// Returns the title row: the message, its sender and its send time.
+  ///
+  /// If recipients were sent different contents, the row also gives the number of variants.
   private func messageTitle(_ sentMessage: SentMessage, _ copy: SentCopy, _ width: Int) -> [Span] {
     let message = copy.message
     let isFaulty = world.isFaultySender(sentMessage.from)
@@ -126,7 +128,8 @@ struct MessageDrawing: ClickableDrawing {
       : Span(", posing as \(message.author)", .fault)
   }
 
-  /// Returns a short name for the message, omitting contents that the details list anyway.
+  /// Returns a short name for the message, without the contents that the details pane already
+  /// shows.
   private func heading(_ message: Message) -> String {
     switch message {
     case .viewChange, .newView: "\(message.kind.rawValue) \(message.view?.description ?? "")"
@@ -134,7 +137,7 @@ struct MessageDrawing: ClickableDrawing {
     }
   }
 
-  /// Whether a position lies in the details of the selected copy.
+  /// Returns whether a screen position is inside the details pane.
   func isInDetails(at position: Position, _ region: Region) -> Bool {
     guard tab.copy != nil else { return false }
     return messageLayout(region).details.contains { $0.contains(position) }
@@ -164,7 +167,7 @@ struct MessageDrawing: ClickableDrawing {
 struct MessageLayout {
   let title, heading, divider: Region
   let list: ListViewport
-  /// The regions for the selected copy's details: two columns on a wide screen, otherwise one.
+  /// The regions of the details pane: two columns on a wide screen, otherwise one.
   let details: [Region]
 }
 
@@ -187,13 +190,13 @@ extension MessageDrawing {
   }
 }
 
-/// The column widths of the list of a message's copies.
+/// The column widths of the table that lists each recipient's copy of a message.
 struct CopyColumns {
   let idWidth: Int
   let recipientWidth: Int
   /// The width of the send-time column; zero if it does not fit.
   let sendTimeWidth: Int
-  /// The names of the fields in which the copies differ.
+  /// The message fields whose values differ between recipients.
   let fields: [MessageField.Kind]
   let valueWidth: Int
   let statusWidth: Int
@@ -208,7 +211,7 @@ struct CopyColumns {
   }
 }
 
-/// The list of the copies of a message.
+/// Draws the table that lists each recipient's copy of a message.
 extension MessageDrawing {
   func copyColumns(_ sentMessage: SentMessage, _ width: Int) -> CopyColumns {
     let idWidth = (sentMessage.copies.map { "#\($0.id)".columns }.max() ?? 2) + 1
@@ -231,7 +234,7 @@ extension MessageDrawing {
       statusWidth: statusWidth, macWidth: macWidth)
   }
 
-  /// Describes the MAC that a copy's recipient checks, such as `key 0 valid`.
+  /// Describes the MAC that the recipient of this message checks, such as `key 0 valid`.
   private func macLabel(_ copy: SentCopy, _ sentMessage: SentMessage) -> Span {
     let delivery: DeliveryFormatter = DeliveryFormatter(
       copy, of: sentMessage, to: recipient(copy), in: world, formatter)
@@ -245,7 +248,7 @@ extension MessageDrawing {
       recipientMAC.status == .valid ? .plain : .fault)
   }
 
-  /// Returns the fields in which the copies differ, the most informative first.
+  /// Returns the message fields whose values differ between recipients, the most informative first.
   private func differingFields(_ sentMessage: SentMessage) -> [MessageField.Kind] {
     guard let first = sentMessage.copies.first?.message else { return [] }
     let names: [MessageField.Kind] = sentMessage.copies.filter { $0.message != first }.flatMap {
@@ -261,7 +264,8 @@ extension MessageDrawing {
       ? orderedFields.filter { $0 != .requests } : orderedFields
   }
 
-  /// Returns this copy's values for the fields in which the copies differ, such as `digest B`.
+  /// Returns the values that one recipient was sent for the fields that differ between recipients,
+  /// such as `digest B`.
   private func differingValuesText(_ copy: SentCopy, _ fields: [MessageField.Kind]) -> String {
     let copyFields = formatter.fields(copy.message)
     return fields.prefix(3).map { kind in
@@ -270,8 +274,8 @@ extension MessageDrawing {
     }.joined(separator: ", ")
   }
 
-  /// Returns a copy's recipient, distinguishing a replica from its twin (a second instance with the
-  /// same identity).
+  /// Returns a message's recipient, distinguishing a replica from its twin (a second instance with
+  /// the same identity).
   func recipient(_ copy: SentCopy) -> LinkEndpoint {
     let isTwin =
       scene.inFlight.first { $0.id == copy.id }?.toTwin
@@ -324,7 +328,8 @@ extension MessageDrawing {
     }
   }
 
-  /// Returns alternative wordings of the recipient's verdict on a copy, longest first.
+  /// Returns alternative texts that say what the recipient did with the message, from longest to
+  /// shortest.
   private func verdictSpans(_ copy: SentCopy, _ sentMessage: SentMessage) -> [[Span]] {
     var notes = ""
     if copy.alteration != nil { notes += ", altered" }
@@ -347,8 +352,10 @@ extension MessageDrawing {
     }
   }
 
-  /// Returns wordings of a rule result, longest first, such as `✗ rejected by rule
+  /// Returns alternative texts for the outcome of checking a message, such as `✗ rejected by rule
   /// within-watermarks`.
+  ///
+  /// They are ordered from longest to shortest, so that the caller can pick one that fits.
   private func verdictWordings(_ result: RuleResult) -> [[Span]] {
     let mark = scene.mark(result)
     let style = mark.style

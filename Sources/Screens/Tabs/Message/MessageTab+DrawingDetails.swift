@@ -5,15 +5,17 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// A line in the details of a message copy.
+/// A line in the Message tab's details pane.
 struct MessageDetailLine {
   var spans: [Span]
   /// Whether clicking the line opens the window for altering the message.
   var opensAlterationWindow = false
 }
 
-/// Builds the details of one message copy: its verdict, its differences from other copies, its
-/// fields, its signature and its history.
+/// Builds the details pane for one recipient's copy of a message.
+///
+/// The pane shows whether the copy was accepted, how it differs from the others, and its fields,
+/// signature and history.
 extension MessageDrawing {
   /// The width of the margin that holds the section names.
   static let detailIndent = 11
@@ -43,7 +45,7 @@ extension MessageDrawing {
     columns.map { max($0.lines.count - $0.region.rows, 0) }.max() ?? 0
   }
 
-  /// The maximum scroll offset of the selected copy's details at the current screen size.
+  /// The maximum scroll offset of the details pane at the current screen size.
   var maxDetailsScroll: Int {
     guard let copy = tab.copy else { return 0 }
     return maxScrollOffset(copyDetails(copy, messageLayout(BodyLayout(scene).tabArea)))
@@ -51,8 +53,8 @@ extension MessageDrawing {
 
   // MARK: The verdict
 
-  /// Returns the section with the recipient's verdict, or the verdict it would reach if the copy
-  /// arrived now.
+  /// Returns the section that says whether the recipient accepted the message, or would accept it
+  /// if it were delivered now.
   private func verdictSection(_ formatter: DeliveryFormatter, _ copy: SentCopy)
     -> MessageDetailSection
   {
@@ -67,7 +69,8 @@ extension MessageDrawing {
     return section
   }
 
-  /// Adds a verdict, followed by the rule's statement and the property that the rule protects.
+  /// Adds a line on whether the message was accepted, then the text of the deciding rule and the
+  /// property that it protects.
   private func add(
     _ judgement: DeliveryFormatter.VerdictText, to section: inout MessageDetailSection
   ) {
@@ -86,7 +89,7 @@ extension MessageDrawing {
     ])
   }
 
-  /// Returns the section that lists the immediate effects of the copy's arrival.
+  /// Returns the section that lists the immediate effects of the message's arrival.
   private func effectsSection(_ copy: SentCopy) -> MessageDetailSection {
     var section = MessageDetailSection("effects")
     var sentKinds: [String] = []
@@ -106,8 +109,8 @@ extension MessageDrawing {
 
   // MARK: Differences
 
-  /// Returns the section that compares the copy, field by field, with its unaltered form and with
-  /// the other recipients' copies.
+  /// Returns the section that shows how one recipient's message differs from what was originally
+  /// sent, and from the other recipients' messages.
   private func differencesSection(_ copy: SentCopy, _ sentMessage: SentMessage)
     -> MessageDetailSection
   {
@@ -157,7 +160,7 @@ extension MessageDrawing {
 
   // MARK: Altering
 
-  /// Returns the section that explains how the copy can be altered, or what would make that
+  /// Returns the section that explains how the user can alter the message, or what would make that
   /// possible.
   private func alterationSection(_ copy: SentCopy, _ sentMessage: SentMessage)
     -> MessageDetailSection
@@ -205,7 +208,7 @@ extension MessageDrawing {
   }
 }
 
-/// A named group of lines in the details of a message copy.
+/// A named group of lines in the Message tab's details pane.
 struct MessageDetailSection {
   let name: String
   /// The section's lines, each with a prefix; wrapped text is indented by the prefix's width.
@@ -301,7 +304,9 @@ extension MessageDrawing {
     return section
   }
 
-  /// A row for each MAC; only the recipient's own is shown in full.
+  /// Adds a row for each MAC.
+  ///
+  /// Only the MAC meant for `recipient` is shown in full.
   private func add(
     _ entries: [DeliveryFormatter.MACEntry], for recipient: Principal,
     to section: inout MessageDetailSection

@@ -5,28 +5,29 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// The Message tab: one message with its fields, its path through the network, and each recipient's
-/// verdict.
+/// The Message tab: one message with its fields, its path through the network, and whether each
+/// recipient accepted it.
 struct MessageTab: TabDefinition {
   /// The tab from which this one was opened; Esc returns to it.
   var previousTab: Tab = .cluster
-  /// The ID of the selected message copy; nil while no message has been sent.
+  /// The ID of the selected recipient's copy of the message; nil while no message has been sent.
   var id: Int?
-  /// Whether the arrow keys scroll the details; otherwise they select among the copies.
+  /// Whether the arrow keys scroll the details pane rather than select a recipient.
   var isDetailsFocused = false
   /// How many lines of the details are scrolled out at the top.
   var scroll = 0
-  /// The selected message with all its copies, as of the current step; nil if it has not been sent.
+  /// The selected message with each recipient's copy, as of the current step; nil if it has not
+  /// been sent.
   var sentMessage: SentMessage?
   /// The step at which the selected message is sent, if that is after the current step.
   var futureSendStep: Int?
-  /// The events that the selected copy's arrival caused in the same step.
+  /// The events that the selected message caused in the step in which it arrived.
   var consequences: [TraceEvent] = []
   /// Identifies the state for which `sentMessage`, `futureSendStep` and `consequences` were
   /// computed.
   var cacheKey: CacheKey?
 
-  /// The copy, branch and step for which the details were computed.
+  /// The message and the position in the history for which the details were computed.
   struct CacheKey: Hashable {
     let id: Int
     let branch: Int
@@ -106,8 +107,8 @@ struct MessageTab: TabDefinition {
 }
 
 extension MessageDrawing {
-  /// Returns plain-mode lines with a message's fields and its delivery history up to the current
-  /// step.
+  /// Returns a message's fields and its delivery history up to the current step, for the line-based
+  /// `--plain` mode.
   fileprivate func messageDetailLines(_ id: Int) -> [String] {
     guard let sentMessage = history.sentMessage(of: id), let copy = sentMessage.copy(id) else {
       return ["#\(id) has not been sent yet"]
@@ -133,7 +134,7 @@ extension MessageDrawing {
     return lines
   }
 
-  /// One plain-mode line per message in flight, in order of arrival.
+  /// One line per message in flight, in order of arrival, for the line-based `--plain` mode.
   fileprivate var messageLines: [String] {
     guard !scene.inFlight.isEmpty else { return ["no message is in flight"] }
     return scene.inFlight.map { envelope in

@@ -19,7 +19,8 @@ struct NetworkLayout {
 
   private(set) var nodes: [Node] = []
   private(set) var links: [Edge] = []
-  /// The replica at the hub, whose messages are the only ones shown; nil in a ring layout.
+  /// The central replica of a hub layout, which shows only that replica's messages; nil in a ring
+  /// layout.
   private(set) var hub: ReplicaID?
 
   /// The clockwise node positions for each ring size, in percent of the width and height.

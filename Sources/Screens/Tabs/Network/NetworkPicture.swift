@@ -4,8 +4,8 @@ internal import Explanations
 internal import PBFT
 internal import Simulation
 
-/// The network at one instant, with each label positioned on its link and clear of the other
-/// labels.
+/// The drawing of the network at one instant, with message and fault labels placed on their links
+/// so that none overlap.
 struct NetworkPicture {
   struct Label {
     let region: Region
@@ -17,11 +17,13 @@ struct NetworkPicture {
 
   let region: Region
   let layout: NetworkLayout
-  /// The most severe fault of each faulty link, with the affected direction if only one is
-  /// affected.
+  /// The most severe fault of each faulty link.
+  ///
+  /// `only` is the affected direction, or nil if both are affected.
   var faults: [NodePair: (condition: LinkCondition, only: Link?)] = [:]
   private(set) var labels: [Label] = []
-  /// The number of in-flight messages that have no label.
+  /// The number of in-flight messages that could not be drawn, for lack of space or of a visible
+  /// link.
   var unlabelledCount: Int = 0
   private var labelPlacer: LabelPlacer
 
@@ -56,7 +58,8 @@ extension NetworkDrawing {
   /// Lays out the network in `region`, leaving the last row for the caption.
   func networkLayout(_ region: Region) -> NetworkLayout {
     var hub: ReplicaID = scene.replica
-    // Move the hub if necessary, so that the selected message stays visible.
+    // A hub layout shows only the central replica's messages, so centre it on the selected
+    // message's sender or recipient.
     if let selected = selectedMessage, ![selected.from, selected.to].contains(.replica(hub)),
       case .replica(let id) = min(selected.from, selected.to)
     {
@@ -96,7 +99,8 @@ extension NetworkDrawing {
     return picture
   }
 
-  /// The messages in flight at the instant on the screen, the selected one first.
+  /// The messages in flight at the simulated time being displayed, starting with the selected
+  /// message.
   private var visibleMessages: [Envelope] {
     let justRemoved: [Envelope] = (scene.playback.stepAnimation?.inFlight ?? []).filter { old in
       !scene.inFlight.contains { $0.id == old.id }
@@ -160,10 +164,11 @@ extension NetworkDrawing {
     }
   }
 
-  /// Returns labels such as `[PREPARE A R1→R2]►`, longest first, with `+2` for two more messages in
-  /// the group.
+  /// Returns alternative labels for a group of messages, such as `[PREPARE A R1→R2]►`, from longest
+  /// to shortest.
   ///
-  /// In a ring, where links cross, the label names the sender and the recipient.
+  /// A suffix such as `+2` counts the group's other messages. `showsEndpoints` adds the sender and
+  /// the recipient, which a ring layout needs because its links cross.
   private func messageLabels(_ messages: [Envelope], arrow: Unicode.Scalar, namesEnds: Bool)
     -> [[Span]]
   {
@@ -193,8 +198,10 @@ extension NetworkDrawing {
 }
 
 extension NetworkPicture {
-  /// Returns whether a link's fault is drawn; a ring omits it on a client's link if it is also
-  /// shown between replicas.
+  /// Returns whether a link's fault is drawn.
+  ///
+  /// In a ring layout, a fault that also affects links between replicas is not repeated on the
+  /// clients' links.
   func showsFault(of pair: NodePair) -> Bool {
     guard let condition = faults[pair]?.condition else { return false }
     guard hasClient(pair), layout.hub == nil else { return true }

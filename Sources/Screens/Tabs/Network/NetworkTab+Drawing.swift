@@ -4,10 +4,9 @@ internal import Explanations
 internal import PBFT
 internal import Simulation
 
-/// The nodes, the links between them and the messages on the links.
+/// Draws the network: the nodes, the links between them and the messages on the links.
 struct NetworkDrawing: Drawing {
   let scene: Scene
-  /// The selected link.
   var link: NodePair?
 
   func part(_ name: String, _ region: Region) -> ScreenPart {
@@ -25,8 +24,8 @@ struct NetworkDrawing: Drawing {
 
   /// Returns the links to draw, in drawing order.
   ///
-  /// A ring shows a client's link only if it leads to the primary, is selected, or has a fault or
-  /// label to show.
+  /// In a ring layout, a client's link is drawn only if it leads to the primary, is selected, or
+  /// has a fault or label to show.
   private func shownLinks(_ picture: NetworkPicture) -> [NetworkLayout.Edge] {
     let visibleEdges: [NetworkLayout.Edge] = picture.layout.links.filter { edge in
       guard picture.layout.hub == nil, picture.hasClient(edge.pair),
@@ -114,8 +113,8 @@ struct NetworkDrawing: Drawing {
     }
   }
 
-  /// Draws the caption: the selected item, the keys that act on it, and the number of unlabelled
-  /// messages.
+  /// Draws the caption: the selected item, its keyboard shortcuts, and the number of in-flight
+  /// messages that are not drawn.
   private func drawCaption(
     _ buffer: inout CellBuffer, _ row: Region, _ picture: NetworkPicture, _ n: SequenceNumber
   ) {
@@ -159,7 +158,8 @@ struct NetworkDrawing: Drawing {
   private func networkTarget(at position: Position, _ region: Region) -> ClickTarget? {
     let picture: NetworkPicture = networkPicture(region)
     if let label = picture.labels.first(where: { $0.region.contains(position) }) {
-      // The selected message is the first of its group.
+      // A label may represent several messages. If one of them is already selected, it comes first
+      // and so stays selected.
       return label.messages.first.map { .message($0.id) }
         ?? .item(.onTab(NetworkAction.chooseLink(label.pair)))
     }

@@ -4,7 +4,6 @@ internal import Simulation
 
 /// The Network tab: replicas and clients as nodes, with the messages on the links between them.
 struct NetworkTab: TabDefinition {
-  /// The selected link.
   var link: NodePair?
 
   static let title: String = "Network"

@@ -28,8 +28,10 @@ struct QuorumsContent {
   /// Every row of votes, from the top.
   var rows: [VoteRow] { proposals + sections.flatMap(\.rows) + replies }
 
-  /// Returns at most `count` lines, giving priority to each replica's totals, then the selected or
-  /// missing votes, the replies, and the other votes.
+  /// Returns at most `maxLineCount` lines of the vote table.
+  ///
+  /// Space goes first to the PRE-PREPAREs and section headers, then to the section with the
+  /// selected or missing votes, then to the replies, and last to the other votes.
   func lines(_ count: Int, selected: VoteRow?) -> [QuorumLine] {
     var availableRows = count - proposals.count - sections.count
     var replies = selected.map(replies.contains) == true ? replies : []
@@ -111,7 +113,7 @@ extension QuorumsDrawing {
       isIncompleteAtAnyReplica: table.columns.contains(where: isIncomplete))
   }
 
-  /// Every selectable vote of the focused replica, from the top.
+  /// The rows of the vote table that the user can select, from top to bottom.
   var selectableVoteRows: [VoteRow] { quorumsContent.rows }
 }
 

@@ -4,9 +4,9 @@ package import Simulation
 
 /// A row of the vote table: one sender's votes of one kind, or the replies to one request.
 package enum VoteRow: Hashable, Sendable {
-  /// The votes of one kind of one sender, by recipient.
+  /// One sender's votes of one kind, with a cell for each recipient.
   case vote(VoteKind, ReplicaID)
-  /// The replies to a request, by sender.
+  /// The replies to one request, with a cell for each replica.
   case reply(RequestName)
 }
 
@@ -15,11 +15,12 @@ enum QuorumsAction: TabAction {
   /// Moves to a higher sequence number if the value is positive, or to a lower one if it is
   /// negative.
   case move(Int)
-  /// Selects the next vote of the focused replica.
+  /// Selects the next vote in the selected replica's column.
   case nextVoteStatus
   /// Selects the vote in this row and this replica's column.
   case voteStatus(VoteRow, at: ReplicaID)
-  /// Opens the Why window for the displayed sequence number at the selected replica.
+  /// Opens the Why window, which explains the selected replica's progress on the displayed sequence
+  /// number.
   case why
 
   func perform(on tab: inout QuorumsTab, _ context: inout ActionContext) {
@@ -80,15 +81,18 @@ extension QuorumsTab {
     }
   }
 
-  /// Cycles through the rows of votes from the top, then clears the selection.
+  /// Selects the next row of votes, starting from the top; after the last row, clears the
+  /// selection.
   private mutating func selectNextVote(_ context: inout ActionContext) {
     let rows = drawing(context.scene).selectableVoteRows
     let next = selectedVoteRow.flatMap { rows.firstIndex(of: $0) }.map { $0 + 1 } ?? 0
     selectedVoteRow = rows.indices.contains(next) ? rows[next] : nil
   }
 
-  /// Changes the displayed sequence number in VR and Multi-Paxos; moving past the last one follows
-  /// the sequence number in progress.
+  /// Changes the displayed sequence number in VR and Multi-Paxos.
+  ///
+  /// Moving past the highest number clears the selection, so that the tab shows whichever number is
+  /// in progress.
   private mutating func moveCrashTolerantSequence(by distance: Int, _ context: inout ActionContext)
   {
     let n = (context.cursor.sequence ?? context.world.sequenceInProgress).number + distance

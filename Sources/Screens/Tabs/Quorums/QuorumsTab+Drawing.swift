@@ -3,7 +3,7 @@ internal import Evidence
 internal import PBFT
 internal import Simulation
 
-/// The votes for one sequence number at each replica.
+/// Draws the Quorums tab: the votes that each replica holds for one sequence number.
 struct QuorumsDrawing: ClickableDrawing {
   let scene: Scene
   let tab: QuorumsTab
@@ -76,8 +76,8 @@ struct QuorumsDrawing: ClickableDrawing {
     let (heading, below) = rest.split(top: 1 + viewRows)
     rest = below
     let (costArea, others) = rest.split(bottom: region.rows < 11 ? 0 : 1)
-    // The text about missing votes gets up to two rows even at the table's expense, and a third
-    // only if every vote fits.
+    // The explanation of missing votes may take up to two rows from the table. It gets a third only
+    // if the whole table still fits.
     let tableRows =
       content.proposals.count + content.replies.count
       + content.sections.reduce(0) { $0 + 1 + $1.rows.count }

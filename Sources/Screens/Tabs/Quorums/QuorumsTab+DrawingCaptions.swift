@@ -8,12 +8,12 @@ internal import Simulation
 /// Builds the title of the Quorums tab.
 extension QuorumsDrawing {
   private var discardedText: String {
-    // CHECKPOINTs with MACs prove nothing to a third party.
+    // With MACs, do not call the CHECKPOINTs a proof: a third party cannot verify them.
     "discarded by every replica (section 4.3). "
       + (settings.usesMACs ? "The stable checkpoint:" : "The checkpoint proof:")
   }
 
-  /// The title in plain mode.
+  /// Returns the tab's title for the line-based `--plain` mode.
   func plainTitle(_ content: QuorumsContent) -> [String] {
     guard !content.proposals.isEmpty else { return [shownSequence.label, discardedText] }
     let table: QuorumTable = content.table
@@ -22,7 +22,8 @@ extension QuorumsDrawing {
       + (meanings.isEmpty ? ["no messages yet"] : [])
   }
 
-  /// Returns the title lines: the sequence number, the view, and the requests behind each digest.
+  /// Returns the title lines: the sequence number, the view, and the requests that each digest
+  /// identifies.
   func titleLines(_ content: QuorumsContent, width: Int, atMost rows: Int) -> [[Span]] {
     let n = shownSequence
     let table = content.table
@@ -116,7 +117,8 @@ extension QuorumsDrawing {
     let formatter: QuorumFormatter = quorumFormatter(content)
     let rows: [ReplyRow] = content.table.replies
     let row: ReplyRow? = rows.last { !$0.isAccepted } ?? rows.last
-    // Until the first reply arrives, the missing votes need the space.
+    // Summarise the replies only once one has arrived; until then, leave the space for describing
+    // the missing votes.
     let replies: String? = row.flatMap { $0.tally.have > 0 ? formatter.summary(of: $0) : nil }
     return [
       Span(
@@ -126,10 +128,12 @@ extension QuorumsDrawing {
   }
 }
 
-/// Describes the cost of a request in messages.
+/// Describes how many messages a request has used.
 extension QuorumsDrawing {
-  /// Returns wordings, longest first, of how many messages each request at this sequence number has
-  /// used.
+  /// Describes how many messages each request at this sequence number has used.
+  ///
+  /// Returns alternative texts, from longest to shortest, so that the caller can pick one that
+  /// fits.
   func costTexts(_ content: QuorumsContent) -> [String] {
     let table = content.table
     let requests = table.digests.flatMap { digest in

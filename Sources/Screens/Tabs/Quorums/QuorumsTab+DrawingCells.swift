@@ -17,8 +17,8 @@ extension QuorumsDrawing {
     }
   }
 
-  /// Formats a vote in `width` columns: its status symbol, its request label and a remark, as space
-  /// allows.
+  /// Formats a vote in `width` columns: its status symbol, the letter of the request voted for, and
+  /// a remark, as space allows.
   func quorumCell(_ voteStatus: VoteStatus, _ digests: [Digest], width: Int) -> Span {
     let mark = text(glyph(voteStatus))
     switch voteStatus.state {
@@ -29,7 +29,8 @@ extension QuorumsDrawing {
     let requestLabel = voteStatus.digest.map(scene.requestLabel) ?? ""
     let markAndLabel = requestLabel.isEmpty ? mark : "\(mark) \(requestLabel)"
     let reasons: [String] = reasons(voteStatus)
-    // When space is short, keep the rejection reason and drop the request label.
+    // When space is short, keep the rejection reason and omit the letter that identifies the
+    // request.
     let texts: [String] =
       reasons.map { "\(markAndLabel) \($0)" } + reasons.flatMap { ["\(mark) \($0)", mark + $0] }
       + remarks(voteStatus).map { "\(markAndLabel) \($0)" }
@@ -37,8 +38,8 @@ extension QuorumsDrawing {
       fitting(width, texts + [markAndLabel, mark + requestLabel, mark]), style(voteStatus, digests))
   }
 
-  /// Returns wordings of the reason why a vote was rejected, longest first; empty for any other
-  /// vote.
+  /// Returns alternative texts for why a vote was rejected, from longest to shortest; empty if it
+  /// was not rejected.
   private func reasons(_ voteStatus: VoteStatus) -> [String] {
     voteStatus.state.deliveryStatus?.rejection.map { formatter.briefReasons(rejectedBy: $0.rule) }
       ?? []
@@ -54,7 +55,8 @@ extension QuorumsDrawing {
     }
   }
 
-  /// Returns alternative remarks to show after a vote's request label, longest first.
+  /// Returns alternative remarks on a vote, such as `not needed` and `extra`, from longest to
+  /// shortest.
   private func remarks(_ voteStatus: VoteStatus) -> [String] {
     if let second = voteStatus.conflictingVote, second.digest != voteStatus.digest {
       let secondVoteText =
@@ -128,7 +130,7 @@ extension QuorumsDrawing {
     }
   }
 
-  /// The reply of a replica in `width` columns.
+  /// Formats the table cell for one replica's reply, to fit in `width` columns.
   func quorumCell(_ row: ReplyRow, at index: Int, width: Int) -> Span {
     guard row.statuses.indices.contains(index) else { return Span("") }
     let voteStatus = row.statuses[index]
@@ -152,8 +154,8 @@ extension QuorumsDrawing {
         fitting(width, tentative + [result] + abbreviated + [mark]),
         voteStatus.state.isCounted ? Style(.done) : Style(.fault))
     default:
-      // A late reply arrived after the client had enough; a forged reply is rejected whenever it
-      // arrives.
+      // A reply is late if the client already had enough replies. A forged reply counts as rejected
+      // even then.
       let style: Style =
         switch voteStatus.state.deliveryStatus?.category {
         case .rejected: .fault
