@@ -2,7 +2,7 @@
 public struct CommandError: Error, Hashable, Sendable, CustomStringConvertible {
   /// A description of the problem, as a sentence without a full stop.
   public let reason: String
-  /// A suggested remedy, or an empty string.
+  /// Advice on how to fix the problem, or an empty string.
   public let help: String
 
   public init(_ reason: String, help: String = "") {
@@ -13,7 +13,8 @@ public struct CommandError: Error, Hashable, Sendable, CustomStringConvertible {
   public var description: String { help.isEmpty ? reason : "\(reason); \(help)" }
 }
 
-/// Repeats a lookup that succeeded when the command was validated, and traps if it throws.
+/// Evaluates an expression that already succeeded when the command was validated, and traps if it
+/// throws.
 ///
 /// The simulation must not have changed since the validation.
 func assumingValidated<Value>(_ lookup: @autoclosure () throws(CommandError) -> Value) -> Value {

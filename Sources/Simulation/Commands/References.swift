@@ -19,7 +19,9 @@ public struct RequestName: Hashable, Sendable, CustomStringConvertible {
 
 /// The name by which a command refers to the digest of a batch.
 public enum DigestName: Hashable, Sendable {
-  /// `A`, `B`, …: the digests in order of their first PRE-PREPARE in this run, counted from zero.
+  /// `A`, `B`, …: a letter that labels a digest, stored as an index (0 is `A`).
+  ///
+  /// Digests get their letters in the order of their first PRE-PREPARE in this run.
   case letter(Int)
   /// `alice/1`, or `alice/1+bob/1` for a batch.
   case requests([RequestName])

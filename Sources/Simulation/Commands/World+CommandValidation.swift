@@ -73,7 +73,8 @@ extension World {
 
   /// Validates a command restricted to certain protocols.
   ///
-  /// Such a command must not advance time, because compared simulations stay at the same instant.
+  /// Such a command must not advance time, because simulations of different protocols that run side
+  /// by side must keep the same clock time.
   private func check(
     _ inner: Command, among protocols: [ReplicationProtocol]
   ) throws(CommandError) {
@@ -128,7 +129,8 @@ extension World {
 
   /// Checks that the cluster is reconfigurable and that the named replicas exist.
   ///
-  /// The replicas judge the change itself, and report the outcome in their replies.
+  /// The replicas decide whether the membership change is allowed, and report the outcome in their
+  /// replies.
   private func check(_ change: MembershipChange) throws(CommandError) {
     guard settings.isReconfigurable else {
       throw CommandError(

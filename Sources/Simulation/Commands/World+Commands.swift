@@ -159,8 +159,8 @@ extension World {
   private mutating func crash(_ replica: ReplicaID, _ traceEvents: inout [TraceEvent]) {
     crashed[replica.index] = true
     invariantChecker.service.recordCrash(of: replica, at: now)
-    // If the replica runs as twins, the crash stops both copies, and a restart brings back only
-    // one.
+    // If the replica runs as two copies (the `twin` fault), the crash stops both, and a restart
+    // brings back only one.
     endTwin(replica, &traceEvents)
     for name in TimerName.allCases { eventQueue.cancel(timerSlot(.replica(replica), name)) }
     emit(.crash(replica), &traceEvents)
@@ -183,7 +183,7 @@ extension World {
     invariantChecker.service.markFaulty(replica, at: now)
     addFault(replica, behaviour)
     emit(.fault(command), &traceEvents)
-    // The new adversary may already have messages to send.
+    // The fault that was just added may make the replica send messages immediately.
     applyEffects(of: .replica(replica), &traceEvents)
   }
 

@@ -44,7 +44,8 @@ extension World {
     lastMessageID += 1
     let id = lastMessageID
     var copy = envelope.copy(id: id, sent: now, due: due)
-    // The original may have been addressed to a replica's twin that has since stopped.
+    // The original message may have been addressed to a second copy of the replica (its twin) that
+    // has since stopped.
     if case .replica(let replica) = copy.to, twins[replica.index] == nil { copy.toTwin = false }
     eventQueue.add(copy)
     emit(

@@ -25,7 +25,7 @@ extension World {
 
   /// Returns the event-queue slot of the referenced message.
   ///
-  /// Lookup by ID has a fast path, because a state-space search does millions of them.
+  /// Lookup by ID has a fast path, because a state-space search does millions of such lookups.
   func slot(of reference: MessageReference) throws(CommandError) -> Int {
     if case .number(let id) = reference, let slot = eventQueue.slot(of: id) { return slot }
     return try find(reference).slot
@@ -40,7 +40,8 @@ extension World {
 
   /// Returns the oldest in-flight message that matches the reference, with its event-queue slot.
   ///
-  /// If `isHeld` is given, matches in that state are preferred.
+  /// Messages that are held back are preferred if `isHeld` is true, and the other messages if it is
+  /// false.
   func find(
     _ reference: MessageReference, isHeld: Bool? = nil
   ) throws(CommandError) -> (slot: Int, envelope: Envelope) {

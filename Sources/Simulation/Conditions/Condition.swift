@@ -36,7 +36,7 @@ public indirect enum Condition: Hashable, Sendable {
   case changing(View, Scope)
   /// `stable 5`: the low watermark h is at least 5.
   case stable(SequenceNumber, Scope)
-  /// `R1 holds x ab`: the key has this value.
+  /// `R1 holds x ab`: in the replica's key-value store, the key `x` has the value `ab`.
   case value(key: String, String, Scope)
   /// `alice/1 accepted`: the client has accepted a result for the request.
   ///
@@ -53,19 +53,20 @@ public indirect enum Condition: Hashable, Sendable {
   case measure(Measure, Relation, Int, Scope)
   /// `R3 refused within-watermarks`: the rule has at some point given the verdict `refused`.
   case refused(Rule, Scope)
-  /// `R1 not yet join`: the rule (here `join`) has at some point given the verdict `not yet`.
+  /// `R1 not yet join`: the replica has at some point checked the rule (here `join`) and found that
+  /// its condition was not met yet.
   case notYet(Rule, Scope)
   /// `R3 nothing new one-vote`: the rule (here `one-vote`) has at some point given the verdict
   /// `nothing new`.
   case nothingNew(Rule, Scope)
-  /// `R1 accepted state-transfer`: the replica's rule coverage counts at least one `accepted`
-  /// verdict for the rule.
+  /// `R1 accepted state-transfer`: the rule (here `state-transfer`) has given the verdict
+  /// `accepted` at least once at the replica.
   case acceptedRule(Rule, Scope)
   /// `R1 sent VIEW-CHANGE v2`, `sent PREPARE <= 9`: compares the number of matching messages sent,
   /// including lost ones, with a constant.
   case sent(LinkPattern, Relation, Int)
-  /// `R1 P 2 A`, `R2 V R3`, `O empty at any correct`: the set contains the entry, or is empty if
-  /// the entry is nil.
+  /// `R1 P 2 A`, `R2 V R3`, `O empty at any correct`: the view-change set (C, P, V or O) contains
+  /// the entry, or is empty if the entry is nil.
   ///
   /// C and P come from the replica's last VIEW-CHANGE, and V and O from the NEW-VIEW that started
   /// its view.

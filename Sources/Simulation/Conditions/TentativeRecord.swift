@@ -1,6 +1,7 @@
 internal import PBFT
 
-/// The tentative executions of one sequence number and their rollbacks, kept for conditions (§5.1).
+/// The tentative executions (§5.1) and rollbacks of one sequence number, recorded so that the
+/// conditions `tentative` and `rolled-back` can be evaluated.
 struct TentativeRecord: SequenceRecord {
   /// One tentative execution or rollback of a batch at a replica.
   struct Entry: Equatable, Sendable {

@@ -107,7 +107,7 @@ extension World {
     }
   }
 
-  /// Whether a replica has ever been in a phase for n, in whatever view.
+  /// Whether the replica has ever reached the phase for sequence number n, in any view.
   private func hasReached(
     _ phase: Phase, _ n: SequenceNumber, _ name: DigestName?, _ replica: ReplicaID
   ) -> Bool {
@@ -135,7 +135,7 @@ extension World {
     return record.executions.contains { $0.digest == expectedDigest && $0.replicas & bit != 0 }
   }
 
-  /// The digest that a name stands for; nil if it names nothing yet.
+  /// Returns the digest for a name such as `A` or `alice/1`, or nil if no such batch exists yet.
   package func digest(of name: DigestName) -> Digest? {
     try? resolve(name).digest
   }
@@ -172,7 +172,8 @@ extension World {
     }
   }
 
-  /// Whether a condition on a phase, a view or a checkpoint is true of disks rather than of replicas.
+  /// Evaluates a condition on a phase, view or checkpoint against the state that the replicas have
+  /// saved to disk.
   func isOnDisk(_ condition: Condition) -> Bool {
     switch condition {
     case .phase(let phase, let n, let name, let scope):

@@ -60,7 +60,8 @@ extension Requirement {
       self.init(of: .view(View(number), scope))
     case .timer(_, .idle): self.init(name: "idle timer", feature: .idleProposals)
     case .timer(_, .keyRefresh): self.init(name: "key-refresh timer", feature: .keyRefresh)
-    // Linearizability concerns only clients, so it can be asked of any protocol.
+    // Linearizability depends only on what clients observe, so this condition is allowed for every
+    // protocol.
     case .violated(let invariant?) where invariant != .linearizable:
       self.init(
         name: "invariant \(invariant.name)",

@@ -71,7 +71,9 @@ struct EventQueue: Sendable {
 
   // MARK: Timers
 
-  /// Sets a timer, whether or not it is already set; the load's timer has no `PendingTimer`.
+  /// Sets a timer, whether or not it is already set.
+  ///
+  /// `pendingTimer` is nil for the timer that generates periodic client requests.
   mutating func set(_ timer: Int, _ pendingTimer: PendingTimer?, due: Instant) {
     cancel(timer)
     lastTicket += 1
@@ -129,7 +131,7 @@ struct EventQueue: Sendable {
   /// Whether the slot is for a message rather than a timer.
   func isMessage(_ slot: Int) -> Bool { slot >= timers.count }
 
-  /// Whether a message arrives at or before an instant.
+  /// Whether any in-flight message is due to arrive at or before the instant.
   func hasMessage(dueBy instant: Instant) -> Bool { messages.hasMessage(dueBy: instant) }
 
   /// Removes and returns the message in the slot that `next()` has just returned.

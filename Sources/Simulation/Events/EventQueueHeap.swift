@@ -1,6 +1,7 @@
 /// The sixteen-byte heap key of a scheduled event: its due time, its ticket (the order of
 /// scheduling) and its slot.
 struct EventQueueKey: Comparable, Sendable {
+  /// The due time, in microseconds.
   let due: Int
   /// The ticket in the upper 40 bits and the slot in the lower 24 bits.
   private let ticketAndSlot: UInt64

@@ -97,7 +97,7 @@ struct InFlight: Sendable {
   /// The slots that hold a message.
   var occupiedSlots: some Sequence<Int> { (0..<count).lazy.filter { ticket(at: $0) > 0 } }
 
-  /// Whether a message arrives at or before an instant.
+  /// Whether any in-flight message is due to arrive at or before the instant.
   func hasMessage(dueBy instant: Instant) -> Bool {
     groups.contains { entries in
       entries.contains { $0.envelope?.due.map { $0 <= instant } ?? false }
@@ -114,7 +114,9 @@ struct InFlight: Sendable {
     return nil
   }
 
-  /// The contribution of all the messages to the search key, independent of delivery order.
+  /// Returns the messages' contribution to the hash that identifies a state during a search.
+  ///
+  /// The result does not depend on the delivery order.
   mutating func searchKeyBits() -> UInt64 {
     var sum = UInt64(0)
     for group in groups.indices {

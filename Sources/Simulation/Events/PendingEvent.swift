@@ -5,6 +5,7 @@ public struct Envelope: Hashable, Sendable {
   public let message: Message
   /// The message's ID, which counts from 1 within the simulation and is written as `#31`.
   public let id: Int
+  /// The time at which the message was sent.
   public let sent: Instant
   /// The arrival time; nil while the message is held.
   public let due: Instant?

@@ -81,8 +81,9 @@ extension World {
     applyEffects(of: owner, &traceEvents)
   }
 
-  /// Applies the effects that a principal has returned, then sends the messages that its
-  /// adversaries add.
+  /// Applies the effects (messages, disk writes, timers) that a replica or client has produced.
+  ///
+  /// For a Byzantine replica, it then sends the extra messages that its faults generate.
   @inline(__always)
   mutating func applyEffects(of owner: Principal, _ traceEvents: inout [TraceEvent]) {
     if !pendingEffects.isEmpty { drainPendingEffects(of: owner, &traceEvents) }
@@ -103,7 +104,6 @@ extension World {
     swap(&effects, &pendingEffects)
   }
 
-  /// Applies one effect.
   private mutating func applyEffect(
     _ effect: Effect, of owner: Principal, _ traceEvents: inout [TraceEvent]
   ) {
@@ -145,7 +145,8 @@ extension World {
     }
   }
 
-  /// Updates the simulation's membership when the first correct replica begins a new epoch.
+  /// Updates the simulation's membership when the first correct replica begins a new epoch (the
+  /// period after a reconfiguration).
   private mutating func beginEpoch(_ members: Membership, by owner: Principal) {
     guard case .replica(let replica) = owner, !isFaulty(replica), !actsAsTwin,
       members.epoch > settings.members.epoch
@@ -156,7 +157,8 @@ extension World {
 
   /// Marks a replica as restarted once it is active in a view.
   ///
-  /// A replica that has lost its state counts as crashed until then (VRR 4.3).
+  /// A replica that has lost its state counts as crashed until then (Viewstamped Replication
+  /// Revisited, §4.3).
   private mutating func recordRecovery(_ observation: PBFT.Observation, of owner: Principal) {
     guard case .view(_, active: true, _) = observation, case .replica(let replica) = owner else {
       return
@@ -211,7 +213,8 @@ extension World {
 }
 
 extension [Effect] {
-  /// Reverses the array without copying and releasing each element, as `reverse()` does.
+  /// Reverses the array by swapping elements in place, which avoids the copy and release of each
+  /// element that `reverse()` performs.
   fileprivate mutating func reverseByMoving() {
     var span: MutableSpan<Effect> = mutableSpan
     for index in 0..<span.count / 2 { span.swapAt(index, span.count - 1 - index) }

@@ -1,15 +1,18 @@
 public import PBFT
 
-/// Rescheduling view-change timers to expire together or one after another, to show both races.
+/// Rescheduling view-change timers, so that the user can see what happens when they expire together
+/// or one after another.
 ///
 /// Nothing in §4.4 depends on the order in which timers expire: a view change needs 2f + 1
 /// VIEW-CHANGEs in any order, and f + 1 make the other replicas join (§4.5.2). Timers are only ever
 /// postponed, so no replica waits for less than its timeout T.
 extension World {
-  /// The gap between timers for a `timers spread` command that gives none.
+  /// The default time between timer expiries for the `timers spread` command.
   public static let defaultTimerGap = Duration.milliseconds(300)
 
-  /// The running view-change timers, ordered by replica ID, with a twin's timer after the
+  /// The running view-change timers, ordered by replica ID.
+  ///
+  /// If a replica runs as two copies, the timer of the second copy (its twin) follows the
   /// original's.
   var viewChangeTimers: [PendingTimer] {
     func sortKey(_ pendingTimer: PendingTimer) -> (Int, Int) {
@@ -19,11 +22,12 @@ extension World {
     return pendingTimers.filter { $0.name == .viewChange }.sorted { sortKey($0) < sortKey($1) }
   }
 
-  /// Returns expiry times for the timers that are `gap` apart, in replica order.
+  /// Returns a new expiry time for each timer, such that the timers expire `gap` apart in replica
+  /// order.
   ///
   /// The times are as early as possible without bringing any timer forward. Timers that are already
-  /// spread therefore keep their times, and a gap of zero moves all timers to the latest expiry. A
-  /// replica and its twin get the same time.
+  /// spread therefore keep their times, and a gap of zero moves all timers to the latest expiry.
+  /// Both copies of a replica that runs twice get the same time.
   func spreadExpiryTimes(_ timers: [PendingTimer], by gap: Duration) -> [Instant] {
     var ranks: [Int] = []
     for (index, pendingTimer) in timers.enumerated() {

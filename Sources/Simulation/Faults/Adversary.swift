@@ -5,9 +5,11 @@ internal import PBFT
 /// It sees each message that the honest code sends and decides, for each recipient, what is really
 /// sent. It can sign only with the replica's own key.
 protocol Adversary: Equatable, Sendable {
-  /// Returns the message that every recipient gets instead, or nil to leave it as it is.
+  /// Returns the message that every recipient gets in place of `message`, or nil to send the
+  /// original.
   ///
-  /// An adversary that needs more than this implements `outgoing`.
+  /// To drop, delay or add messages, or to treat recipients differently, implement `outgoing`
+  /// instead.
   func replacement(for message: Message, from replica: Replica) -> Message?
   func replacement(for message: Message, from nodeContext: FaultyNodeContext) -> Message?
 
@@ -32,8 +34,9 @@ protocol Adversary: Equatable, Sendable {
   mutating func unpromptedMessages(of nodeContext: FaultyNodeContext, at now: Instant)
     -> [AddressedMessage]
 
-  /// Adds the adversary's mutable state to a fingerprint; the requested fault is covered
-  /// separately.
+  /// Adds the adversary's mutable state to a hash of the simulation's state.
+  ///
+  /// The fault's kind and parameters are hashed separately, by `ActiveFault`.
   func combineState(into fingerprint: inout Fingerprint)
 }
 
@@ -109,14 +112,16 @@ extension Replica {
     return newView
   }
 
-  /// Whether the message is this replica's own PREPARE, COMMIT or DECIDED.
+  /// Whether the message is this replica's own PREPARE, COMMIT or DECIDED (a message that forwards
+  /// a committed request).
   func isOwnVote(_ message: Message) -> Bool {
     [.prepare, .commit, .decided].contains(message.kind) && message.author == .replica(id)
   }
 
   /// Returns a copy of a vote with a different digest.
   ///
-  /// A DECIDED contains its batch, so it gets another request or the null request.
+  /// A DECIDED message forwards a committed batch, so that batch is replaced with another request
+  /// or the null request.
   func falsified(_ vote: Message) -> Message {
     guard case .decided(let decided) = vote else {
       return vote.altered(.digest(.bogus, nil), by: signer)
@@ -139,7 +144,8 @@ extension Replica {
       PrePrepare(view: view, sequence: n, digest: batch.digest, replica: id, by: signer), batch)
   }
 
-  /// Whether a recipient is in the half of the replicas that receives the conflicting message.
+  /// Whether a recipient is in the higher-numbered half of the replicas, to which adversaries send
+  /// the false version of a message.
   func isInUpperHalf(_ recipient: Principal) -> Bool {
     guard case .replica(let other) = recipient else { return false }
     return other.index > cluster.replicaCount / 2
@@ -155,7 +161,8 @@ extension Signer {
   /// Returns a signer with the same keys that authenticates in the same way as `message`: by
   /// signature or by MACs.
   ///
-  /// Even with MACs some messages are signed, such as the CHECKPOINT that ends an epoch.
+  /// Even with MACs some messages are signed, such as the last CHECKPOINT before a reconfiguration
+  /// takes effect.
   func matching(_ message: Message) -> Signer {
     message.authenticator.isEmpty ? usingSignatures : self
   }

@@ -84,7 +84,8 @@ extension FaultyNodeContext: AdversaryHost {
 extension World {
   /// Returns the replica state that adversaries read.
   ///
-  /// While a twin's effects are being applied, this is the twin's state.
+  /// While the effects of a replica's second copy (its twin) are being applied, this is the state
+  /// of that copy.
   func adversaryHost(_ replica: ReplicaID) -> any AdversaryHost {
     guard usesOtherProtocol else { return activeCopy(of: replica) }
     let twin: AnyNode? = actsAsTwin ? twins[replica.index]?.anyNode : nil

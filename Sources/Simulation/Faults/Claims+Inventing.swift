@@ -1,6 +1,7 @@
 internal import PBFT
 
-/// Ways for a Byzantine replica to falsify the claims in a MAC-authenticated VIEW-CHANGE.
+/// Ways for a Byzantine replica to falsify the sets C, P and Q, which a MAC-authenticated
+/// VIEW-CHANGE reports without proof.
 extension Claims {
   /// Returns a copy of the claims with *P* or *Q* replaced.
   func with(prepared: [Entry]? = nil, prePrepared: [Entry]? = nil) -> Claims {
@@ -26,7 +27,7 @@ extension Claims {
 }
 
 extension ViewChange {
-  /// Returns a VIEW-CHANGE with the same view and sender but different claims.
+  /// Returns a VIEW-CHANGE with the same view and sender that reports different sets C, P and Q.
   func claiming(_ claims: Claims, by signer: Signer) -> ViewChange {
     ViewChange(view: view, claims: claims, replica: replica, by: signer)
   }
@@ -35,7 +36,9 @@ extension ViewChange {
 extension Claims.Entry: ViewChangeElement {
   var entry: ViewChangeSet.Entry { .number(sequence) }
 
-  /// A claim has no MAC of its own, so no key is needed.
+  /// Returns a copy of the entry with the change applied.
+  ///
+  /// The key is unused, because an entry has no MAC of its own.
   func altered(_ change: Message.Change?, by key: Signer) -> Claims.Entry {
     switch change {
     case .view(let other): Claims.Entry(sequence, digest, in: other)

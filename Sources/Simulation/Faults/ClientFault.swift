@@ -43,7 +43,8 @@ public enum ClientFault: Hashable, Sendable {
     let request: Request
     let to: ReplicaID
     var delay = Duration(microseconds: 0)
-    /// Whether the request is sent as a READ even if the original was an ordinary REQUEST.
+    /// Whether the request is sent as a read-only request (READ) even if the original was an
+    /// ordinary REQUEST.
     var isRead: Bool = false
   }
 
@@ -191,13 +192,15 @@ struct SingleRecipient {
   init(_ recipient: ReplicaID) { self.recipient = recipient }
 
   func outgoing(_ original: ClientFault.OriginalRequest) -> [ClientFault.OutgoingRequest] {
-    // Redirect a request for the primary. Of a broadcast, keep only the copy for `recipient`.
+    // A request addressed to the primary goes to `recipient` instead. A broadcast reaches only
+    // `recipient`.
     guard !original.isBroadcast || original.to == recipient else { return [] }
     return [ClientFault.OutgoingRequest(request: original.request, to: recipient)]
   }
 }
 
-/// Sends one operation to the even replicas and another, under the same timestamp, to the odd ones.
+/// A client fault that sends one operation to the even-numbered replicas and another, with the same
+/// timestamp, to the odd-numbered ones.
 enum TwoOperations {
   static func outgoing(
     _ original: ClientFault.OriginalRequest, from client: Client

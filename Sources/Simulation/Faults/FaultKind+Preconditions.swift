@@ -3,8 +3,8 @@ public import PBFT
 extension FaultKind {
   /// Returns an error if the replica cannot be given this fault.
   ///
-  /// A backup may be given a primary's fault, because it leads a later view;
-  /// `deferralReason(for:in:)` reports that case.
+  /// A fault that only a primary can perform is allowed on a backup, which will be the primary of a
+  /// later view; `deferralReason(for:in:)` reports that case.
   public func validationError(for replica: ReplicaID, in world: World) -> CommandError? {
     if let error = validationError(under: world.settings) { return error }
     if world.isCrashed(replica) {
@@ -84,13 +84,15 @@ extension Replica {
 }
 
 extension FaultSpecification {
-  /// Returns an error if the fault's kind, parameter or target is impossible for the replica.
+  /// Returns an error if the fault's kind, parameter or message filter (`target`) is impossible for
+  /// the replica.
   func validationError(for replica: ReplicaID, in world: World) -> CommandError? {
     kind.validationError(for: replica, in: world)
       ?? world.adversaryHost(replica).validationError(for: self)
   }
 
-  /// Returns an error if the fault's parameter or target is impossible for a PBFT replica.
+  /// Returns an error if the fault's parameter or message filter (`target`) is impossible for a
+  /// PBFT replica.
   func validationError(for replica: Replica) -> CommandError? {
     let id: ReplicaID = replica.id
     if let error = parameterError(for: replica) { return error }

@@ -4,8 +4,8 @@ extension FaultKind {
   /// A one-line description of the fault for menus.
   public var title: String { texts.title }
 
-  /// A description of the faulty replica's behaviour, as a sentence without its subject and full
-  /// stop.
+  /// A description of the faulty replica's behaviour that starts with a verb and has no full stop,
+  /// such as "withholds every message of the given type".
   public var explanation: String { texts.explanation }
 
   private var texts: (title: String, explanation: String) {
@@ -188,7 +188,7 @@ extension FaultKind {
     }
   }
 
-  /// The title for a cluster with these settings.
+  /// Returns the fault's menu title, worded for the cluster's authentication mode.
   public func title(under settings: Settings) -> String { texts(under: settings).title }
 
   /// Returns the description of the faulty behaviour, worded for the cluster's authentication mode.

@@ -84,7 +84,7 @@ public enum FaultKind: String, Hashable, Sendable, CaseIterable {
   /// Whether this fault exists in the given protocol.
   public func applies(to protocol: ReplicationProtocol) -> Bool {
     switch self {
-    // These exploit votes and logs that no certificate backs.
+    // These faults need a protocol whose replicas trust votes and logs without a certificate.
     case .falseVotes, .hideLog, .inventLog, .replaceLog: !`protocol`.hasCertificates
     case .withhold, .lieToClients, .askForView, .forgeSender, .inventRequest, .byHand: true
     default: !`protocol`.toleratesOnlyCrashes
@@ -149,7 +149,8 @@ extension FaultSpecification {
     switch kind {
     // An adversary that skips a sequence number must also shift all later ones.
     case .skipNumber: FaultTarget(to: target.recipients, views: target.views)
-    // Every receiver gets the whole authenticator, including the invalid entries of others.
+    // Do not filter by recipient: every receiver gets the same authenticator, including the MACs
+    // that are invalid for other receivers.
     case .badMAC: FaultTarget(numbers: target.numbers, views: target.views)
     default: target
     }

@@ -6,6 +6,7 @@ public struct FaultSpecification: Hashable, Sendable {
   public let kind: FaultKind
   /// The fault's parameter; nil if its kind takes none or the default applies.
   public let parameter: Parameter?
+  /// The filter that selects the messages that the fault affects.
   public let target: FaultTarget
 
   public init(

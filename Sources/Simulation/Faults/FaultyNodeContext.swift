@@ -7,7 +7,10 @@ struct FaultyNodeContext {
   let configuration: Configuration
   let node: any Node
 
-  /// Derived on demand, because Ed25519 keys are costly and most steps forge nothing.
+  /// The replica's signer.
+  ///
+  /// It is computed on demand, because deriving Ed25519 keys is costly and most steps forge
+  /// nothing.
   var signer: Signer { configuration.signer(of: .replica(id)) }
   var settings: Settings { node.settings }
   var view: View { node.stand?.view ?? View(0) }

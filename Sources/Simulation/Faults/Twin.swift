@@ -9,7 +9,8 @@ struct Twin: Equatable, Sendable {
   /// The twin's state under PBFT; other protocols use `anyNode` instead.
   var replica: Replica?
   var anyNode: AnyNode?
-  /// Either two groups of participants, each connected to only one copy, or no groups.
+  /// The participants connected only to the original replica (first group) and only to the twin
+  /// (second group), or an empty array.
   ///
   /// Unlisted participants are connected to both copies.
   var groups: [[Principal]]

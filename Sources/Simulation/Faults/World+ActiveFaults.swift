@@ -33,8 +33,11 @@ extension World {
     activeFaults[replica.index] = []
   }
 
-  /// Passes a faulty replica's message through each of its adversaries in turn, except the one that
-  /// created it.
+  /// Sends a faulty replica's message after passing it through each of the replica's adversaries in
+  /// turn.
+  ///
+  /// `author` is the index of the adversary that created the message, if any; that adversary is
+  /// skipped.
   mutating func sendThroughAdversaries(
     _ message: Message, of replica: ReplicaID, to: Principal, author: Int?,
     _ traceEvents: inout [TraceEvent]
@@ -77,7 +80,7 @@ extension World {
     }
   }
 
-  /// Sends the answers of a replica's adversaries to a message.
+  /// Sends the extra messages with which a replica's adversaries respond to a received message.
   mutating func sendAdversaryAnswers(
     to message: Message, _ replica: ReplicaID, _ traceEvents: inout [TraceEvent]
   ) {

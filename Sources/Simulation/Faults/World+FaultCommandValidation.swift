@@ -17,7 +17,7 @@ extension World {
     case .forge(let forgery):
       try checkIsUp(forgery.from)
       try check(forgery.to)
-      // The claimed sender may be a non-member, whom no replica will recognise.
+      // The claimed sender need not exist in the cluster; the replicas will then not recognise it.
       if let claim = forgery.claim, claim.index >= Forgery.claimableIDCount {
         try check(.replica(claim))
       }

@@ -16,7 +16,8 @@ extension World {
     }
     guard case .replica(let replica) = to else { return }
     let client: Client = clients[id.index]
-    // A READ, and a request for full replies, go to all replicas before any timeout (§5.1).
+    // With the optimisations of §5.1, a read-only request or a request for full replies is
+    // broadcast on its first transmission too.
     let original: ClientFault.OriginalRequest = ClientFault.OriginalRequest(
       request: request, to: replica,
       isBroadcast: client.retries > 0 || (isBroadcast && settings.hasOptimisations),
@@ -38,7 +39,8 @@ extension World {
     }
   }
 
-  /// The primary of the latest view of this epoch that a correct replica is active in.
+  /// The primary of the latest view in which a correct replica is active, under the current
+  /// membership.
   private var latestPrimary: ReplicaID {
     let first: View = View(0, in: members.epoch)
     let views: [View] = correct.compactMap(viewStatus).filter(\.isActive).map(\.view)

@@ -104,8 +104,8 @@ extension World {
     }
   }
 
-  /// Returns the state version for a forged reply to a READ; nil if the client is not waiting for
-  /// such a reply.
+  /// Returns the state version (a sequence number) to put in a forged reply to a read-only request;
+  /// nil if the client is not waiting for such a reply.
   ///
   /// The version is copied from another reply with the same result, so that the client counts the
   /// two as matching.
@@ -122,7 +122,10 @@ extension World {
     }?.version ?? .zero
   }
 
-  /// The batch for a forged or altered DECIDED, which contains the requests themselves.
+  /// Returns the batch for a forged or altered DECIDED, the message that forwards committed
+  /// requests.
+  ///
+  /// Throws if no requests are known for the digest.
   func decidedBatch(_ name: DigestName) throws(CommandError) -> Batch {
     guard let batch = try resolve(name).batch else {
       throw CommandError(
@@ -132,10 +135,10 @@ extension World {
     return batch
   }
 
-  /// Builds the claims of a forged VIEW-CHANGE with MACs.
+  /// Builds the sets C, P and Q of a forged MAC-authenticated VIEW-CHANGE.
   ///
-  /// They use the forger's stable checkpoint unless another is given, and `prepared` as both P and
-  /// Q.
+  /// C holds the forger's stable checkpoint unless another is given, and both P and Q hold
+  /// `prepared`.
   private func claims(
     _ checkpoint: Forgery.ClaimedCheckpoint?, _ prepared: [Forgery.ClaimedProof], of forger: Replica
   ) throws(CommandError) -> Claims {
@@ -154,13 +157,15 @@ extension World {
     return claims.with(prepared: entries, prePrepared: entries)
   }
 
-  /// The digest of a claimed state; `bogus` is the one that `bogus-state` serves.
+  /// Returns the state digest for a forged checkpoint.
+  ///
+  /// The name `bogus` means the fabricated state that the `bogus-state` fault sends.
   private func stateDigest(_ name: DigestName) throws(CommandError) -> Digest {
     name == .bogus ? BogusState.digest : try resolve(name).digest
   }
 
-  /// Forges a proof that an epoch with the given members began at the forger's last stable
-  /// checkpoint.
+  /// Forges a proof that the cluster was reconfigured to the given members at the forger's last
+  /// stable checkpoint.
   private func proof(
     of epoch: Int, _ members: [ReplicaID], _ signers: [ReplicaID], by forger: Replica
   ) throws(CommandError) -> EpochProof {

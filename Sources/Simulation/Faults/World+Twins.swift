@@ -14,8 +14,8 @@ extension World {
     twins[replica.index]?.connects(other, toSecondCopy: isTwin) ?? true
   }
 
-  /// Returns the replica's twin if `other` is connected only to the twin, and otherwise the
-  /// original replica.
+  /// Returns the replica's second copy (its twin) if the participant is connected only to that
+  /// copy, and otherwise the original replica.
   public func copy(of replica: ReplicaID, connectedTo other: Principal) -> Replica {
     let first = replicas[replica.index]
     return isConnected(other, to: replica, isTwin: false) ? first : twin(of: replica) ?? first

@@ -1,9 +1,9 @@
-/// Searches a range of earlier steps for the latest moment at which one of several conditions
-/// became true.
+/// Searches a range of earlier steps for the latest step at which one of several conditions became
+/// true.
 ///
 /// A condition becomes true where it holds and did not hold one step earlier, or where it holds at
-/// the beginning. The search goes from snapshot to snapshot, the latest interval first, and the
-/// caller limits the steps of each call.
+/// step 0. The search replays the intervals between snapshots, latest first. The caller limits the
+/// number of steps that each call replays.
 struct BackwardSearch: Sendable {
   private let conditions: [Condition]
   private let earliest: Int

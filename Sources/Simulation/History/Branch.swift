@@ -16,12 +16,13 @@ public struct Branch: Sendable {
   public internal(set) var notes: [Note] = []
   /// The kinds of event that occurred at each step after the fork.
   public private(set) var marks: [StepMarks] = []
-  /// The combined marks of each chunk of steps, so that a long timeline can be drawn without
-  /// reading every step.
+  /// The kinds of event that occurred in each chunk of `chunkSize` steps, so that a long timeline
+  /// can be drawn without reading every step.
   private(set) var chunkMarks: [StepMarks] = []
   static let chunkSize = 64
-  /// The number of extra steps that each branch counts towards the history limit, because even the
-  /// shortest takes 600 bytes.
+  /// The fixed cost of a branch, expressed in steps and counted towards the history's size limit.
+  ///
+  /// Even the shortest branch takes 600 bytes.
   public static let overheadInSteps = 4
   /// The steps at which each view was first entered by any replica, in step order.
   private(set) var enteredViews: [(step: Int, view: View)] = []
@@ -29,7 +30,7 @@ public struct Branch: Sendable {
   private(set) var actions = ActionList()
   /// The ``EventHash`` after each step of the branch.
   var eventHashes: [UInt64] = []
-  /// Copies of the simulation at regular step intervals, starting at ``firstSnapshot``.
+  /// Copies of the simulation at regular step intervals, starting at `firstSnapshotStep`.
   var snapshots: [World]
   /// The cached summary and hash of the branch's last step; cleared when the branch grows.
   var tip: Tip?
@@ -60,7 +61,8 @@ public struct Branch: Sendable {
   /// The last step of the branch.
   public var end: Int { fork + actions.count }
 
-  /// Records one step: its action, its event marks, and the view that it started, if any.
+  /// Records one step: its action, the kinds of event that occurred, and the view that it started,
+  /// if any.
   mutating func append(_ action: History.Action, _ marks: StepMarks, entering view: View?) {
     actions.append(action)
     if self.marks.count % Self.chunkSize == 0 {
@@ -101,8 +103,8 @@ extension History {
   /// Step 0 belongs to the root branch.
   public func owner(of step: Int) -> Int { owner(of: Moment(branch: branch, step: step)) }
 
-  /// Returns the branch that stores a moment's step: the moment's own branch or one of its
-  /// ancestors.
+  /// Returns the index of the branch that stores `moment.step`: either `moment.branch` or one of
+  /// its ancestors.
   public func owner(of moment: Moment) -> Int {
     var branch = moment.branch
     while let parent = branches[branch].parent, moment.step <= branches[branch].fork {
@@ -142,9 +144,10 @@ extension History {
 
   /// Returns the step at which a branch that forks after `step` stores its first snapshot.
   ///
-  /// That snapshot shares little memory with others, so it normally waits for at least half a
-  /// snapshot interval, and short branches store none. The wait is dropped if the previous snapshot
-  /// is far back, as in a long chain of forks.
+  /// A first snapshot is costly, because it shares little memory with other snapshots. It is
+  /// therefore taken at least half a snapshot interval after the fork, so that short branches store
+  /// none. This minimum does not apply if the previous snapshot is many steps back, as in a long
+  /// chain of forks.
   private func firstSnapshot(after step: Int) -> Int {
     let hasRecentSnapshot = step - snapshot(atOrBefore: step).step < 2 * Self.snapshotInterval
     let earliestStep = hasRecentSnapshot ? step + Self.snapshotInterval / 2 : step + 1
@@ -174,7 +177,7 @@ extension History {
       ?? BranchSummary(world(at: Moment(branch: branch, step: branches[branch].end)))
   }
 
-  /// The hash of the state at a moment of some branch.
+  /// Returns the hash of the simulation's state at a step of any branch.
   public func stateHash(at moment: Moment) -> StateHash {
     if moment.step == branches[moment.branch].end, let tip = branches[moment.branch].tip {
       return tip.hash
@@ -190,7 +193,8 @@ extension History {
   /// Returns the kinds of event that occurred at a step of the current branch.
   public func marks(of step: Int) -> StepMarks {
     guard step >= 1, step <= end else { return [] }
-    // Read the marks in place, because copying the branch would retain its snapshots.
+    // Index into `branches` directly, because copying the branch into a variable would retain its
+    // snapshots.
     let owner = owner(of: step)
     return branches[owner].marks[step - branches[owner].fork - 1]
   }

@@ -15,10 +15,11 @@ package struct BranchBuilder: Sendable {
   private var index: Int = 0
   private var operation: ResumableOperation?
 
-  /// The length of the wait that extends a branch that has no pending events.
+  /// The simulated time that passes when a branch must be extended by one step but has no pending
+  /// event.
   package static let idleStep: Duration = .milliseconds(1)
 
-  /// A note for a step, counted from the start of one of the commands.
+  /// A note to attach to the step that is `offset` steps after the start of one of the commands.
   package struct StepNote: Hashable, Sendable {
     package let text: String
     package let command: Int
@@ -43,7 +44,7 @@ package struct BranchBuilder: Sendable {
 
   private var hasBranched: Bool { history.branches.count > initialBranchCount }
 
-  /// Continues for at most `steps` steps, and returns whether it is done.
+  /// Performs at most `steps` more steps, and returns whether all commands have been performed.
   ///
   /// - Throws: `CommandError` if the history is full.
   package mutating func proceed(for steps: Int) throws(CommandError) -> Bool {

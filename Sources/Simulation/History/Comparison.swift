@@ -1,6 +1,7 @@
 public import PBFT
 
-/// A side-by-side comparison of the cluster's state at two moments of a history.
+/// A side-by-side comparison of the cluster's state at two points in a history, each given by a
+/// branch and a step.
 public struct Comparison: Hashable, Sendable {
   /// The branch and step shown on the left.
   public let left: Moment
@@ -8,25 +9,26 @@ public struct Comparison: Hashable, Sendable {
   /// The last step that both branches have in common.
   public let lastCommonStep: Int
   public let summaries: Pair<BranchSummary>
-  /// The digests that are labelled A, B and so on at each of the two moments.
+  /// For each side of the comparison, the request digests in the order of their display letters (A,
+  /// B, …).
   public let requestLabels: Pair<DigestList>
-  /// The state of each replica at both moments, by replica index.
+  /// The state of each replica on both sides of the comparison, by replica index.
   public let replicas: [Pair<ReplicaFacts>]
-  /// The state of each client at both moments, by client index.
+  /// The state of each client on both sides of the comparison, by client index.
   public let clients: [Pair<ClientFacts>]
 
-  /// A pair of values, one from each of the compared moments.
+  /// A pair of values, one from each side of the comparison.
   public struct Pair<Facts: Hashable & Sendable>: Hashable, Sendable {
     public let left: Facts
     public let right: Facts
 
-    /// Whether the selected property differs between the two moments.
+    /// Whether the selected property differs between the left and the right value.
     public func differs<Value: Equatable>(_ property: (Facts) -> Value) -> Bool {
       property(left) != property(right)
     }
   }
 
-  /// Compares two moments of a history.
+  /// Compares the cluster's state at two points in a history.
   public init(_ history: History, _ left: Moment, _ right: Moment) {
     (self.left, self.right) = (left, right)
     lastCommonStep = history.lastCommonStep(left.branch, right.branch)
@@ -41,8 +43,8 @@ public struct Comparison: Hashable, Sendable {
     }
   }
 
-  /// Returns the moment on each branch that is `steps` steps after their fork, or the branch's end
-  /// if that comes first.
+  /// Returns the position on each of two branches that is `steps` steps after their fork, or the
+  /// branch's end if that comes first.
   ///
   /// If `steps` is nil, returns the ends of both branches.
   public static func moments(

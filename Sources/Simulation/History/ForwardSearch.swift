@@ -5,8 +5,9 @@ internal import PBFT
 /// It works on a copy of the history, so a search that finds nothing leaves the branch and its
 /// memory use unchanged.
 struct ForwardSearch: Sendable {
-  /// The kind of moment that the search looks for.
+  /// The test that decides whether a step matches the search.
   private enum Criterion: Sendable {
+    /// An event of the given kind occurs.
     case target(NavigationTarget)
     /// One of several conditions becomes true.
     case condition(ConditionMonitor)

@@ -8,7 +8,7 @@ public enum RecordedAction: Hashable, Sendable {
   /// Time passed without an event, as at the end of a `run` command.
   case wait(Duration)
   case command(Command)
-  /// A command of a saved session that no longer applied when it was replayed.
+  /// A command from a saved session that was skipped during replay because it was no longer valid.
   case skipped(Command)
 }
 
@@ -58,7 +58,8 @@ extension History {
   /// The action recorded after the current step; nil at the end of the branch.
   public var nextRecordedAction: RecordedAction? { recordedAction(after: step) }
 
-  /// The command that a replay skipped at a step because it no longer applied; nil at any other step.
+  /// Returns the command that was skipped at this step because it was no longer valid when a
+  /// session was replayed; nil if none was skipped.
   package func skippedCommand(at step: Int) -> Command? {
     guard step > 0, step <= end, case .skipped(let command) = action(after: step - 1) else {
       return nil

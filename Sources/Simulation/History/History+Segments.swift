@@ -3,7 +3,7 @@ public import PBFT
 /// The part of a path through the history tree whose steps are stored on one branch.
 public struct BranchSegment: Hashable, Sendable {
   public let branch: Int
-  /// The first step of the segment, which is greater than `last` if the segment is empty.
+  /// The first step of the segment, which is greater than `lastStep` if the segment is empty.
   public let first: Int
   public let last: Int
 
@@ -89,7 +89,8 @@ extension History {
     return forks.sorted()
   }
 
-  /// Counts the steps that match each target, before and after the current step.
+  /// Counts, for each kind of event in `targets`, the steps with such an event before and after the
+  /// current step.
   public func count(_ targets: [NavigationTarget]) -> [(behind: Int, ahead: Int)] {
     let path = path(of: branch)
     let masks = targets.map(StepMarks.matching)

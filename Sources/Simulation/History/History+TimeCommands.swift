@@ -16,7 +16,8 @@ extension History {
     try resumableOperation.finish(in: &self)
   }
 
-  /// Performs a command that needs at most one seek, and therefore need not run incrementally.
+  /// Performs a command that moves to another step at most once, and therefore need not run
+  /// incrementally.
   mutating func performAtOnce(_ command: TimeCommand) throws(CommandError) {
     switch command {
     case .back(let count): try back(count)
@@ -112,8 +113,8 @@ extension History {
     }
   }
 
-  /// Returns the first step in the range that matches the target, or the last such step if `isLast`
-  /// is true.
+  /// Returns the first step in the range that has an event of the kind `target`, or the last such
+  /// step if `isLast` is true.
   func find(_ target: NavigationTarget, in steps: Range<Int>, isLast: Bool) -> Int? {
     let segments = path(of: branch)
     if target == .note {

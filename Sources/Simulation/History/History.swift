@@ -1,10 +1,11 @@
 internal import PBFT
 
-/// The tree of everything done to a ``World``, with access to every moment in it.
+/// The branching record of all actions performed on a simulation, which can return to any recorded
+/// step.
 ///
-/// It stores commands rather than a state for each step: a moment is restored by replaying from the
-/// nearest snapshot. Acting in the past opens a branch and keeps the old future. Repeating an
-/// action already taken at that moment follows the existing branch.
+/// It stores commands rather than a state for each step: a state is restored by replaying from the
+/// nearest snapshot. Acting at an earlier step opens a branch and keeps the steps already recorded.
+/// Repeating an action already taken at that step follows the existing branch.
 public struct History: Sendable {
   /// The simulation's state at the current step.
   public internal(set) var world: World
@@ -46,7 +47,7 @@ public struct History: Sendable {
     /// Time passed from an instant up to another without an event.
     case wait(from: Instant, to: Instant)
     case command(Command)
-    /// A saved command no longer applied; the step is empty.
+    /// A command from a saved session was no longer valid when replayed, so the step does nothing.
     case skipped(Command)
   }
 
@@ -142,8 +143,8 @@ public struct History: Sendable {
   /// Returns the next action of a run that ends at `end`, or nil if there is none.
   ///
   /// A run replays the recorded actions, including commands, before it processes new events. With
-  /// `ignoringRecordedCommands` it only processes events, and the recorded commands stay on their
-  /// branch.
+  /// `ignoringRecordedCommands` it only processes events, so it forks a new branch where a command
+  /// was recorded.
   mutating func nextAction(until end: Instant, ignoringRecordedCommands: Bool) -> Action? {
     if step < self.end, !ignoringRecordedCommands {
       switch action(after: step) {

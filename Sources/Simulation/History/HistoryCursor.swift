@@ -9,11 +9,11 @@ public struct HistoryCursor: Sendable {
 
   public init() {}
 
-  /// Marks the history's whole current path as visited, and returns the last step that it shares
-  /// with the previously visited path.
+  /// Marks the history's whole current path as visited, and returns the last step that this path
+  /// shares with the previously visited one.
   ///
-  /// This suits callers that look up steps on demand. The path includes the steps after the current
-  /// one.
+  /// The path includes the steps after the current one. No events are read, which suits callers
+  /// that fetch steps on demand.
   public mutating func adoptPath(of history: History) -> Int {
     let path = path(of: history)
     defer { visitedSegments = path }

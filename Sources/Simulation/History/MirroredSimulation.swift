@@ -1,23 +1,23 @@
 public import PBFT
 
-/// A simulation of another protocol that receives the same commands as a history, at the same
-/// virtual times.
+/// A second simulation that runs another protocol and receives the same commands as the main
+/// history, at the same simulated times.
 ///
-/// Its state depends only on the path to the history's current moment, so going back or switching
-/// branches restores it as it was.
+/// Its state depends only on the steps that lead to the main history's current step, so going back
+/// or switching branches restores the state that it had there.
 public struct MirroredSimulation: Sendable {
   public let configuration: Configuration
-  /// The mirror's own history, kept at the same simulated time as the history that it follows.
+  /// This simulation's own history, kept at the same simulated time as the main history.
   public private(set) var history: History
   /// The commands that could not be performed in this simulation, with their errors.
   public private(set) var inapplicableCommands: [InapplicableCommand] = []
-  /// The number of times that the mirror has restarted because the followed history moved back.
+  /// The number of times that this simulation has restarted because the main history moved back.
   package private(set) var restarts: Int = 0
   private var cursor = HistoryCursor()
 
   /// A command that could not be performed in the mirrored simulation, with its step and its error.
   public struct InapplicableCommand: Hashable, Sendable {
-    /// The step of the followed history at which the command was given.
+    /// The step of the main history at which the command was given.
     public let step: Int
     public let command: Command
     public let error: CommandError
@@ -30,15 +30,15 @@ public struct MirroredSimulation: Sendable {
 
   public var world: World { history.world }
 
-  /// Creates a mirror that runs another protocol with the same seed, clients, latencies and fault
-  /// tolerance.
+  /// Creates a simulation that runs another protocol with the seed, clients, latencies and fault
+  /// tolerance of `configuration`.
   public init(of protocol: ReplicationProtocol, beside configuration: Configuration) {
     self.init(configuration.adapted(to: `protocol`))
   }
 
   public var `protocol`: ReplicationProtocol { configuration.settings.protocol }
 
-  /// Brings the mirror to the current time of `history`.
+  /// Brings this simulation to the current time of `history`.
   ///
   /// It performs the commands given since the last call, and restarts from the beginning if the
   /// history has moved back.
@@ -58,7 +58,7 @@ public struct MirroredSimulation: Sendable {
     run(until: history.world.now)
   }
 
-  /// The step, in the followed history, of the last mirrored command.
+  /// The step of the main history that holds the last command copied to this simulation.
   private var lastCommandStep = 0
 
   private mutating func restart() {

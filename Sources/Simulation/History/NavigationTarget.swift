@@ -1,15 +1,16 @@
 public import PBFT
 
-/// A kind of moment that `next` and `back` can jump to.
+/// A kind of event that the `next` and `back` commands can jump to.
 public enum NavigationTarget: Hashable, Sendable {
   /// A replica is the first to reach a phase for a sequence number or to execute it, or a client
   /// accepts a result.
   case phase
-  /// A view change, refusal, violation, checkpoint, fault or timeout.
+  /// Any notable event: a view change, refused message, invariant violation, checkpoint, fault or
+  /// timeout.
   case event
   /// A replica is the first to enter a view.
   case view
-  /// A rule refuses a message.
+  /// A message is refused because it fails a protocol check.
   case refusal
   /// An invariant is violated.
   case violation
@@ -26,12 +27,12 @@ public enum NavigationTarget: Hashable, Sendable {
   /// The value of a watch expression changes.
   case change(WatchExpression)
 
-  /// The targets that take no argument, in menu order.
+  /// The cases that have no associated value, in menu order.
   public static let withoutArguments: [NavigationTarget] = [
     .phase, .event, .view, .refusal, .violation, .checkpoint, .fault, .timeout, .note,
   ]
 
-  /// The target's name in a command, such as `view` in `next view`.
+  /// The word that selects this case in a command, such as `view` in `next view`.
   public var keyword: String {
     switch self {
     case .phase: "phase"
@@ -78,12 +79,13 @@ public struct StepMarks: OptionSet, Hashable, Sendable {
   /// The first of the per-replica bits: bit 16 + i marks an event at replica i.
   private static let firstReplicaBit: UInt32 = 16
 
-  /// Whether these marks match the target.
+  /// Whether a step with these flags has the kind of event that `target` asks for.
   ///
-  /// Notes and value changes have no marks, and never match.
+  /// The targets `.note` and `.change` have no flags, and never match.
   func matches(_ target: NavigationTarget) -> Bool { !isDisjoint(with: Self.matching(target)) }
 
-  /// Returns the marks that match a target; empty for notes and value changes.
+  /// Returns the flags for the kind of event that `target` asks for; empty for `.note` and
+  /// `.change`.
   static func matching(_ target: NavigationTarget) -> StepMarks {
     switch target {
     case .phase: .phase
@@ -99,7 +101,7 @@ public struct StepMarks: OptionSet, Hashable, Sendable {
     }
   }
 
-  /// Computes the marks for the trace events of the step that `world` has just taken.
+  /// Computes the flags from the trace events of the step that `world` has just taken.
   init(_ traceEvents: [TraceEvent], in world: World) {
     var marks: StepMarks = []
     for traceEvent in traceEvents {

@@ -51,8 +51,8 @@ public struct ResumableOperation: Sendable {
 
   /// Creates an operation that performs a command.
   ///
-  /// If `onOwnWay` is true, a run ignores the commands recorded ahead of it instead of replaying
-  /// them.
+  /// If `onOwnWay` is true, a run does not replay the commands that are recorded after the current
+  /// step.
   public init(
     _ command: Command, ignoring breakpoints: [Condition] = [], onOwnWay: Bool = false
   ) {
@@ -68,8 +68,9 @@ public struct ResumableOperation: Sendable {
 
   /// Creates an operation that replays a command from a saved session.
   ///
-  /// A run that contains no event is always recorded as one wait, so that it forks a branch as it
-  /// did originally. An ordinary run would stay on the existing branch.
+  /// A `run` during which no event is due is always recorded as a wait step, so that it forks a
+  /// branch as it did when the session was recorded. An ordinary `run` would stay on the existing
+  /// branch.
   public init(again command: Command) { stage = .savedCommand(command) }
 
   /// Creates a forward search for a step at which one of the conditions becomes true.
@@ -281,7 +282,8 @@ extension History {
     stoppedAt = found.flatMap { breakpoints.contains($0.condition) ? $0.condition : nil }
   }
 
-  /// Moves to the next recorded step that matches the target, and returns whether there was one.
+  /// Moves to the next recorded step that has an event of the kind `target`, and returns whether
+  /// there was such a step.
   fileprivate mutating func findNext(_ target: NavigationTarget) throws(CommandError) -> Bool {
     try check(target)
     if let matchingStep = find(target, in: (step + 1)..<(end + 1), isLast: false) {

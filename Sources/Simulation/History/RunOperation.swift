@@ -7,8 +7,8 @@ struct RunOperation: Sendable {
   /// The condition of a `run until`, with its time limit.
   private let condition: (Condition, limit: Duration?)?
   private let lastStep: Int
-  /// Whether the run ignores the commands recorded ahead of it, which then stay on their own
-  /// branch.
+  /// Whether the run forks a new branch instead of replaying the commands that are recorded after
+  /// the current step.
   private let ignoresRecordedCommands: Bool
   private var monitor: ConditionMonitor
   private var counts = SentMessageCounts()

@@ -12,9 +12,10 @@ public indirect enum TimeCommand: Hashable, Sendable {
   case backFor(Duration)
   /// `back until CONDITION`: moves to the latest earlier step at which the condition became true.
   case backUntil(Condition)
-  /// `next view`: moves to the next step that matches the target.
+  /// `next view`: moves to the next step with an event of the given kind, here the start of a view.
   case next(NavigationTarget)
-  /// `back view`: moves to the previous step that matches the target.
+  /// `back view`: moves to the previous step with an event of the given kind, here the start of a
+  /// view.
   case previous(NavigationTarget)
 
   // Absolute movement
@@ -26,7 +27,7 @@ public indirect enum TimeCommand: Hashable, Sendable {
   case goToTime(Instant)
 
   // Branches, notes, breakpoints and watch expressions
-  /// `name calm`: renames the current branch.
+  /// `name NAME`: renames the current branch.
   case name(String)
   /// `note "…"`: attaches a note to the current step; empty text removes the note.
   case note(String)
@@ -47,8 +48,9 @@ extension TimeCommand {
   /// The maximum number of steps that a forward search takes before it gives up.
   public static let forwardSearchLimit = 3_000
 
-  /// Whether the command needs a history that records earlier steps, if only to return after a
-  /// search.
+  /// Whether the command needs a history that records earlier steps.
+  ///
+  /// A forward search needs one too, in order to return if it finds nothing.
   public var needsPast: Bool {
     switch self {
     case .back, .backFor, .backUntil, .next, .previous, .goTo, .goToTime, .forget: true

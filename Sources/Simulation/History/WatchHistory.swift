@@ -1,9 +1,8 @@
 public import PBFT
 
-/// The values that some watch expressions have had on the path to the current moment, and when each
-/// changed.
+/// The values that watch expressions have had up to the current step, and when each value changed.
 ///
-/// Callers update it before they query it; it visits only the steps that it has not seen.
+/// Call ``follow(_:atMost:)`` before a query; it visits only the steps that it has not seen.
 public struct WatchHistory: Sendable {
   /// A new value, with the step and time at which it first appeared.
   public struct Change: Hashable, Sendable {
@@ -34,7 +33,7 @@ public struct WatchHistory: Sendable {
   /// Records the values up to the history's current step, covering at most `intervals` snapshot
   /// intervals if that is given.
   ///
-  /// One interval takes as long as one seek.
+  /// Covering one interval takes as long as one call to `History.seek`.
   public mutating func follow(_ history: History, atMost intervals: Int? = nil) {
     guard !watchExpressions.isEmpty else { return }
     let commonStep = cursor.lastCommonStep(with: history)

@@ -1,8 +1,10 @@
 internal import PBFT
 
-/// The requests of one client, with the position and result of each execution at any replica.
+/// The requests of one client, with the sequence number, batch index and result of each execution
+/// at any replica.
 struct ClientRequestLog: Sendable {
-  /// One execution of a request, shared by all replicas that agree on its position and result.
+  /// One execution of a request, shared by all replicas that agree on its sequence number, batch
+  /// index and result.
   struct Entry: Equatable, Sendable {
     let request: Request
     /// Whether the client really sent the request; false for a forged request.
@@ -12,15 +14,16 @@ struct ClientRequestLog: Sendable {
     /// The request's position within its batch.
     var index = 0
     var result = ""
-    /// A bit mask of the replicas that executed the request at this position with this result.
+    /// A bit mask of the replicas that executed the request at this sequence number and batch
+    /// index, with this result.
     var replicas: UInt16 = 0
   }
 
   private(set) var entries = ChunkedList<Entry>()
   /// The positions in `entries`, indexed by request timestamp.
   private var positionIndex = PositionIndex()
-  /// Whether a request was executed at two positions, with two results, or without the client
-  /// having sent it.
+  /// Whether a request was executed at two places in the order, with two results, or without the
+  /// client having sent it.
   private(set) var hasAnomaly = false
   /// The highest timestamp whose entries may have been discarded.
   private(set) var discardedUpTo = Timestamp(0)
@@ -45,9 +48,9 @@ struct ClientRequestLog: Sendable {
     positionIndex.append { Self.key(entries[$0].request.timestamp) }
   }
 
-  /// Returns a timestamp's hash key.
+  /// Returns a timestamp's key in the hash table `positionIndex`.
   ///
-  /// Doubling leaves a free bucket between consecutive timestamps, for a second entry.
+  /// The timestamp is doubled to leave a free bucket for a second entry with the same timestamp.
   private static func key(_ timestamp: Timestamp) -> UInt64 {
     UInt64(truncatingIfNeeded: timestamp.number) << 1
   }
@@ -96,8 +99,9 @@ struct ClientRequestLog: Sendable {
     return entryPosition
   }
 
-  /// Discards the entries up to the last one executed at or below sequence number n, provided that
-  /// there are more than 32.
+  /// Discards the entries up to the last one executed at or below sequence number n.
+  ///
+  /// Does nothing unless that would discard more than 32 entries.
   mutating func forget(upTo n: Int) {
     guard
       let last = entries.lastIndex(where: { $0.sequence > .zero && $0.sequence.number <= n }),

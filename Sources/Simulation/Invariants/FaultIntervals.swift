@@ -1,9 +1,9 @@
 internal import PBFT
 
-/// The intervals of virtual time during which each replica was faulty.
+/// The intervals of simulated time during which each replica was faulty.
 ///
 /// A crash ends with the restart. A replica that has been Byzantine stays faulty, and the
-/// invariants ignore everything that it has sent, before or after.
+/// invariants ignore all its messages, including those sent before it became Byzantine.
 struct FaultIntervals: Equatable, Sendable {
   struct Interval: Equatable, Sendable {
     let from: Instant

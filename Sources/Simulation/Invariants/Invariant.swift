@@ -84,9 +84,11 @@ public enum Invariant: UInt8, Hashable, Sendable, CaseIterable {
     case .stableHeld, .withinWindow: `protocol`?.hasCheckpoints == true
     case .preparedUnique, .committedMeansPrepared, .committedSurvives, .restartConsistent:
       `protocol`?.hasCertificates == true
-    // These replace the certificate invariants in protocols in which only the leader counts votes.
+    // In protocols without certificates, where only the leader counts votes, these three invariants
+    // replace those of the previous case.
     case .heldOnce, .decidedMeansHeld, .decidedSurvives: `protocol`?.hasCertificates == false
-    // Linearizability is reported only with optimisations that only PBFT has.
+    // Linearizability is reported only when optimisations such as fast reads are enabled, and only
+    // PBFT has them.
     case .linearizable: `protocol` == .pbft
     }
   }

@@ -17,11 +17,11 @@ extension InvariantChecker {
     return members.isQuorum(signers)
   }
 
-  /// Returns the latest checkpoint, up to `chosen`, that a VIEW-CHANGE claims and a correct replica
-  /// has really taken.
+  /// Returns the latest checkpoint, up to `maxSequence`, that a VIEW-CHANGE lists and a correct
+  /// replica has really taken.
   ///
-  /// Claims are unproven, so an invented checkpoint must not let a NEW-VIEW omit the requests below
-  /// it.
+  /// With MACs, a VIEW-CHANGE lists checkpoints without proof. An invented one must not let a
+  /// NEW-VIEW omit the requests below it.
   func claimedCheckpoint(in newView: NewView, upTo chosen: SequenceNumber) -> SequenceNumber {
     let records: SequenceTable<ServiceRecord> = service.executionRecords
     var latest: SequenceNumber = memberHistory.members(of: newView.view).since

@@ -120,7 +120,8 @@ extension World {
       default: break
       }
     case .view(let view, active: true, _):
-      // The replica's whole log now counts as logged in this view.
+      // On entering a view, a VR replica adopts that view's log, so record every entry as logged in
+      // this view.
       guard let vrReplica = viewstamped(replica), vrReplica.view == view else { return }
       let log: [Digest] = vrReplica.log.map(\.digest)
       for (n, digest) in zip(1..., log) {

@@ -1,7 +1,7 @@
 internal import PBFT
 
-/// The statements that a replica made in its messages before a crash, which it must not contradict
-/// after restarting.
+/// What a replica had asserted in its messages (votes, views, checkpoints and replies) before a
+/// crash, and must not contradict after restarting.
 struct PreCrashStatements: Equatable, Sendable {
   /// A vote that the replica sent for one sequence number in one view.
   struct SentVote: Equatable, Sendable {
@@ -21,10 +21,11 @@ struct PreCrashStatements: Equatable, Sendable {
   private(set) var prepared: [SentVote] = []
   /// With MACs, the set Q: the requests that the replica had pre-prepared within its watermarks.
   private(set) var prePrepared: [Claims.Entry] = []
-  /// Whether a later digest may replace an earlier one in Q, because `pre-prepared-set` is off.
+  /// Whether a later digest may replace an earlier one in the set Q, because the user has disabled
+  /// the rule `pre-prepared-set`.
   private var keepsLastDigestOnly: Bool = false
-  /// The number of sequence numbers above the low watermark h for which a VIEW-CHANGE can make
-  /// claims.
+  /// The number of sequence numbers above the low watermark h that a MAC-authenticated VIEW-CHANGE
+  /// can report on.
   private var claimWindow: Int = 0
   /// The last NEW-VIEW that the replica sent.
   private(set) var newView: NewView?
@@ -33,9 +34,9 @@ struct PreCrashStatements: Equatable, Sendable {
   /// The last reply to each client.
   private(set) var replies = ReplyTable()
 
-  /// Adds the statements that a crashed replica made since it last started.
+  /// Adds the votes, checkpoints and replies that a crashed replica has sent since it last started.
   ///
-  /// Older statements are kept for as long as they can be contradicted.
+  /// Those from before an earlier crash are kept while a new message could still contradict them.
   mutating func add(_ replica: Replica) {
     view = max(view, replica.view)
     votes.removeAll { $0.view < view || $0.sequence <= replica.low }
@@ -157,7 +158,8 @@ struct PreCrashStatements: Equatable, Sendable {
     // A replica must never return to an earlier view.
     if viewChange.view < view { return makeViolation(view, viewChange.low, nil, nil) }
     // P must hold every request above the stable checkpoint for which the replica sent a COMMIT
-    // (§4.4). Requests of earlier epochs are exempt, being either decided or abandoned.
+    // (§4.4). Requests from before the last reconfiguration are exempt, because they are either
+    // decided or abandoned.
     let reported: [Claims.Entry] =
       viewChange.claims?.prepared
       ?? viewChange.prepared.map { Claims.Entry($0.sequence, $0.digest, in: $0.view) }
@@ -180,8 +182,9 @@ struct PreCrashStatements: Equatable, Sendable {
     where earlier.sequence > viewChange.low && earlier.view < viewChange.view
       && earlier.view.epoch == viewChange.view.epoch
     {
-      // Skip entries above this VIEW-CHANGE's window. They arise because the disk also stores a
-      // NEW-VIEW's proposals above H, and a resent VIEW-CHANGE keeps its old h.
+      // Skip entries above this VIEW-CHANGE's high watermark H. Such entries exist because the disk
+      // also stores a NEW-VIEW's proposals above H, and because a resent VIEW-CHANGE keeps its old
+      // low watermark.
       guard earlier.sequence <= viewChange.low + claimWindow else { continue }
       let current: [Claims.Entry] = claims.prePrepared.filter { $0.sequence == earlier.sequence }
       guard current.isEmpty || !keepsLastDigestOnly,
@@ -218,7 +221,8 @@ extension PreCrashStatements.SentVote {
 }
 
 extension InvariantChecker {
-  /// Records a crashed replica's statements, before the replica restarts.
+  /// Records what a crashed replica has asserted in its messages, so that its messages after the
+  /// restart can be checked for contradictions.
   mutating func recordStatements(of replica: Replica) {
     if preCrashStatements.isEmpty {
       preCrashStatements = Array(repeating: nil, count: settings.machineCount)
@@ -228,14 +232,15 @@ extension InvariantChecker {
 
   /// Whether `owner` is a replica that has restarted.
   ///
-  /// The check returns at once until the first restart.
+  /// The check is cheap as long as no replica has restarted.
   @inline(__always)
   func hasRestarted(_ owner: Principal) -> Bool {
     guard !preCrashStatements.isEmpty, case .replica(let replica) = owner else { return false }
     return preCrashStatements[replica.index] != nil
   }
 
-  /// Checks a message that a restarted replica sends against its earlier statements.
+  /// Checks that a message from a restarted replica does not contradict those that it sent before
+  /// its crash.
   mutating func checkAfterRestart(_ message: Message, by owner: Principal) -> [Violation] {
     guard case .replica(let replica) = owner, !isFaulty(replica),
       let violation = preCrashStatements[replica.index]?.violation(by: message, of: replica)

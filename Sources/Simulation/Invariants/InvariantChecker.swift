@@ -2,18 +2,19 @@ internal import PBFT
 
 /// Checks the invariants of the agreement protocol: those of votes, new views and checkpoints.
 ///
-/// It contains the protocol-independent ``service`` checker. Both work incrementally, as the trace
+/// It contains the protocol-independent `serviceChecker`. Both work incrementally, as the trace
 /// events occur, and consider correct replicas only.
 struct InvariantChecker: Equatable, Sendable {
   let settings: Settings
   private(set) var memberHistory: MemberHistory
   /// The checker for the invariants that apply to every protocol.
   var service: ServiceInvariantChecker
-  /// The checker for ``Invariant/linearizable``; nil if that invariant can be neither reported nor
-  /// queried.
+  /// The checker for ``Invariant/linearizable``; nil if old records are discarded and the settings
+  /// do not require that invariant.
   var linearizability: LinearizabilityChecker?
-  /// The first linearizability violation in a cluster that does not report them, kept for the
-  /// `violated linearizable` condition.
+  /// The first linearizability violation, if the cluster's settings do not report that invariant.
+  ///
+  /// It is kept so that the `violated linearizable` condition still works.
   var unreportedViolation: Violation?
   /// The phases that each replica has reached, by sequence number.
   var phaseRecords: SequenceTable<VoteRecord>
@@ -23,14 +24,17 @@ struct InvariantChecker: Equatable, Sendable {
   private var acceptedNewViews: [NewViewContents] = []
   /// The log with which each VR view started.
   var viewStarts: [ViewStart] = []
-  /// The statements that each restarted replica made before its crash; empty until one restarts.
+  /// What each restarted replica had asserted in its messages before its crash, by replica index;
+  /// empty until a replica restarts.
   var preCrashStatements: [PreCrashStatements?] = []
 
   /// The checkpoint and proposals that a NEW-VIEW carries into its view, read from the message
   /// itself.
   private struct NewViewContents: Equatable {
     let view: View
-    /// The latest checkpoint in V that 2f + 1 replicas have signed, or with MACs the one chosen from the claims.
+    /// The paper's min-s: the latest checkpoint in V that 2f + 1 replicas have signed.
+    ///
+    /// With MACs, it is chosen from the checkpoints that the VIEW-CHANGEs list.
     let minS: SequenceNumber
     let proposals: [PrePrepare]
 
@@ -89,7 +93,8 @@ struct InvariantChecker: Equatable, Sendable {
               [.init(replica, digest), .init(witness, other.digest)]), &violations)
         }
       }
-      // A request that commits late must appear in the later views that have already started (I3).
+      // If a request commits after later views have already started, their NEW-VIEWs must contain
+      // it (invariant I3).
       if isCommitted(agreement, at: n) {
         for laterView in acceptedNewViews where laterView.view > view {
           check(agreement, at: n, in: laterView, &violations)
@@ -109,7 +114,8 @@ struct InvariantChecker: Equatable, Sendable {
     return violations
   }
 
-  /// Whether every quorum of the epoch includes a correct replica that has prepared the request.
+  /// Whether every quorum of the view's members includes a correct replica that has prepared the
+  /// request.
   ///
   /// With n = 3f + 1 this takes f + 1 correct replicas.
   @inline(__always)
@@ -118,16 +124,18 @@ struct InvariantChecker: Equatable, Sendable {
       .meetsEveryQuorum(ReplicaSet(mask: agreement.reached.prepared & ~faultyMask))
   }
 
-  /// The paper's committed(m, v, n): prepared at f + 1 correct replicas (§4.2), or at more if the
-  /// cluster exceeds 3f + 1.
+  /// Whether the paper's committed(m, v, n) holds: f + 1 correct replicas have prepared the request
+  /// (§4.2).
   ///
-  /// The view must belong to the epoch that orders n.
+  /// More are needed if the cluster exceeds 3f + 1. The view and sequence number n must belong to
+  /// the same epoch (period between reconfigurations).
   @inline(__always)
   private func isCommitted(_ agreement: VoteRecord.Agreement, at n: SequenceNumber) -> Bool {
     isPreparedInEveryQuorum(agreement) && memberHistory.members(at: n).epoch == agreement.view.epoch
   }
 
-  /// Records the step at which the first correct replica began the next epoch.
+  /// Records the step at which the first correct replica switched to a new membership, which starts
+  /// the next epoch.
   mutating func recordEpochStart(at step: Int) { memberHistory.recordEpochStart(at: step) }
 
   /// Updates the membership history if a correct replica has executed a reconfiguration request.
@@ -139,10 +147,11 @@ struct InvariantChecker: Equatable, Sendable {
     }
   }
 
-  /// Records that a replica accepted a NEW-VIEW, and checks that it re-proposes all committed
-  /// requests.
+  /// Records that a replica accepted a NEW-VIEW, and checks that the message re-proposes all
+  /// committed requests.
   ///
-  /// With MACs, `chosen` is the checkpoint that the replica selected from the claims.
+  /// With MACs, `chosenCheckpoint` is the checkpoint that the replica selected from those listed in
+  /// the VIEW-CHANGEs.
   mutating func recordNewView(
     _ newView: NewView, _ replica: ReplicaID, chosen: SequenceNumber = .zero
   ) -> [Violation] {

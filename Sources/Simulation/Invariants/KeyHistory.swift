@@ -32,7 +32,8 @@ struct KeyHistory: Equatable, Sendable {
 
   let key: String
   private(set) var status: Status = .checking
-  /// The events from position `offset` on.
+  /// The invocations and acceptances that have not been discarded; the first has position
+  /// `firstEventPosition`.
   private var events: ChunkedList<Event> = ChunkedList()
   private var offset: Int = 0
   /// The position of each invocation whose result is awaited.
@@ -59,7 +60,8 @@ struct KeyHistory: Equatable, Sendable {
   private var isSearchActive: Bool { status == .checking || status == .blocked }
   private var end: Int { offset + events.count }
 
-  /// Adds an operation whose result will be reported.
+  /// Records that a client has invoked an operation, whose result will later be passed to
+  /// `recordResult(_:for:)`.
   mutating func send(_ operation: Operation, as name: RequestName) {
     guard isSearchActive else { return }
     pending[name] = end
@@ -79,7 +81,10 @@ struct KeyHistory: Equatable, Sendable {
           isPending: isPending)))
   }
 
-  /// Adds a result, or nil if it will never be known; returns a call that no linearization explains.
+  /// Records the result of a pending operation; a nil result means that it will never be known.
+  ///
+  /// If the history is then not linearizable, returns a call whose result fits no order of the
+  /// operations.
   mutating func accept(_ result: String?, for name: RequestName) -> LinearizationFrontier.Call? {
     guard let position = pending.removeValue(forKey: name),
       case .invocation(var call) = events[position - offset]

@@ -1,12 +1,14 @@
 internal import PBFT
 
-/// The fault `two-faced`: sends its true VIEW-CHANGE to some replicas and one with an empty P to
-/// the others.
+/// The fault `two-faced`: a replica sends its true VIEW-CHANGE to some replicas and one with an
+/// empty P to the others.
 ///
-/// The named recipients get the false one; if none are named, the upper half of the replicas does.
+/// The recipients listed in the fault command get the false one. If none are listed, the
+/// higher-numbered half of the replicas gets it.
 struct ConflictingViewChanges: Adversary {
-  /// Whether the fault names its recipients, in which case the adversary sees only messages to
-  /// them.
+  /// Whether the fault command lists recipients.
+  ///
+  /// If so, only messages to those recipients pass through this adversary.
   let hasNamedRecipients: Bool
 
   mutating func outgoing(

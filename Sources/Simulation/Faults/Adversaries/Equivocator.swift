@@ -15,7 +15,8 @@ struct Equivocator: Adversary {
   var sentProposals: SentProposals?
   /// The backups that collude with this primary.
   ///
-  /// If there are any, the primary splits only the other backups into halves, and always votes.
+  /// If there are any, only the remaining backups are split into the two groups that get
+  /// conflicting proposals, and the primary always sends COMMITs.
   var accomplices: [ReplicaID] = []
   /// Whether the primary has sent its COMMITs for the conflicting proposals.
   private var hasVoted: Bool = false

@@ -1,6 +1,7 @@
 internal import PBFT
 
-/// Sends a copy of each of its messages in the name of another replica, signed with its own key.
+/// An adversary that also sends each of its messages in the name of another replica, signed with
+/// the faulty replica's own key.
 struct ForgedSender: Adversary {
   let claimedSender: ReplicaID
 

@@ -27,7 +27,7 @@ struct InsufficientNewView: Adversary {
         $0.replica != replica.id ? $0 : $0.altered(.view(original.view.next), by: replica.signer)
       }
     }
-    // If the flawed V does not determine O, keep the original O.
+    // If the set O cannot be computed from the flawed set V, keep the O of the original NEW-VIEW.
     let flawedNewView: NewView =
       replica.newView(original.view, from: viewChanges)
       ?? NewView(

@@ -1,10 +1,10 @@
 internal import PBFT
 
-/// An adversary whose VIEW-CHANGEs claim that a fabricated state is stable at the first checkpoint
-/// after its last execution.
+/// An adversary whose VIEW-CHANGEs report a fabricated stable checkpoint.
 ///
-/// It can sign the CHECKPOINTs of the proof only with its own key. With MACs there is no proof, and
-/// the claim alone goes into *C*.
+/// It uses the first checkpoint sequence number above its last executed one. It can sign the
+/// CHECKPOINTs of the proof only with its own key. With MACs there is no proof, and the checkpoint
+/// is only listed in *C*.
 struct InventedCheckpoint: Adversary {
   func replacement(for message: Message, from replica: Replica) -> Message? {
     guard let original = replica.ownViewChange(in: message) else { return nil }

@@ -1,9 +1,9 @@
 internal import PBFT
 
-/// A primary that proposes each request a second time, at the next sequence number.
+/// A primary that proposes each request twice, at sequence numbers n and n + 1.
 ///
-/// The honest replica code is unaware of this, and assigns that sequence number to the next
-/// request. The backups reject that proposal, but accept its repetition one sequence number later.
+/// The honest replica code is unaware of this, and assigns n + 1 to the next request. The backups
+/// reject that proposal, but accept its repetition at n + 2.
 struct RepeatedRequest: Adversary {
   mutating func outgoing(
     _ message: Message, to recipient: Principal, from replica: Replica, at now: Instant

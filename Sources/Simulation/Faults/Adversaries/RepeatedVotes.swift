@@ -1,6 +1,6 @@
 internal import PBFT
 
-/// Sends each of its votes several times over.
+/// An adversary that sends each of its votes `count` times.
 struct RepeatedVotes: Adversary {
   let count: Int
 

@@ -24,7 +24,7 @@ struct SkippedSequenceNumber: Adversary {
     guard let (prePrepare, _) = replica.ownProposal(in: message) else { return [Outgoing(message)] }
     let n = prePrepare.sequence
     if gap?.view != prePrepare.view {
-      // Only a new proposal opens a gap.
+      // Skip a sequence number only for a new proposal, never for a retransmission.
       guard n > lastAssignedSequence(by: replica), sequences?.contains(n) ?? true else {
         return [Outgoing(message)]
       }

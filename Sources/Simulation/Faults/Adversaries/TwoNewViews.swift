@@ -2,11 +2,13 @@ internal import PBFT
 
 /// A primary that starts its view with two different valid NEW-VIEWs.
 ///
-/// In the second, the primary's own VIEW-CHANGE in V has an empty P. The named recipients get the
-/// second NEW-VIEW; if none are named, the upper half of the replicas does.
+/// In the second, the primary's own VIEW-CHANGE in V has an empty P. The recipients listed in the
+/// fault command get the second NEW-VIEW. If none are listed, the higher-numbered half of the
+/// replicas gets it.
 struct TwoNewViews: Adversary {
-  /// Whether the fault names its recipients, in which case the adversary sees only messages to
-  /// them.
+  /// Whether the fault command lists recipients.
+  ///
+  /// If so, only messages to those recipients pass through this adversary.
   let hasNamedRecipients: Bool
 
   mutating func outgoing(

@@ -4,7 +4,8 @@ internal import PBFT
 struct WrongReplies: Adversary {
   func replacement(for message: Message, from replica: Replica) -> Message? {
     guard case .reply(let reply) = message else { return nil }
-    // A tentative reply, an answer to a READ and a digest reply each keep their form.
+    // Falsify only the result. The reply keeps its kind (such as tentative or read-only), and a
+    // reply that held only a digest still does.
     let falseReply: Reply = Reply(
       reply.kind, view: reply.view, timestamp: reply.timestamp, client: reply.client,
       replica: replica.id, result: reply.isDigest ? Reply.digest(of: "LIE") : "LIE",

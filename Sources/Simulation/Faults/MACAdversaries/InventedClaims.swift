@@ -1,10 +1,10 @@
 internal import PBFT
 
-/// The faults `invent-prepared` and `invent-pre-prepared`, which put a false claim in each
+/// The faults `invent-prepared` and `invent-pre-prepared`, which put a false entry in each
 /// VIEW-CHANGE (TOCS 2002, §4.5).
 ///
-/// The claim names a different request at the first sequence number above h, in the view before the
-/// new one.
+/// The entry is for sequence number h + 1 in the view before the new one, and names a request other
+/// than the one that the replica prepared there.
 struct InventedClaims: Adversary {
   /// Whether the false claim goes into both *P* and *Q*, rather than only into *Q*.
   let isPrepared: Bool
@@ -41,8 +41,8 @@ struct InventedClaims: Adversary {
     return [(.data(data), .replica(fetch.replica))]
   }
 
-  /// Returns the authentic batches that the adversary can claim: waiting requests first, then
-  /// logged batches.
+  /// Returns the authentic batches that a false VIEW-CHANGE entry can name: waiting requests first,
+  /// then logged batches.
   private func batches(at replica: Replica) -> [Batch] {
     replica.waiting.map { Batch([$0.request]) } + replica.log.slots.compactMap(\.batch)
   }
