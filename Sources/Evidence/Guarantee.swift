@@ -1,26 +1,29 @@
 public import PBFT
 public import Simulation
 
-/// The current faults, and whether PBFT's guarantees still hold, as they do with up to f faults
-/// (§3).
+/// The current faults and their effect on PBFT's safety and liveness guarantees, which hold with up
+/// to f faults (§3).
 public struct Guarantee: Hashable, Sendable {
-  /// The number of faults tolerated: *f*, or more where n > 3f + 1 and at most f of them are
-  /// Byzantine; nil for a custom protocol.
+  /// The number of faulty replicas that the cluster tolerates; nil for a custom protocol.
+  ///
+  /// This is normally *f*. It can be higher if n > 3f + 1 and at most f of the faults are
+  /// Byzantine.
   public let faultsTolerated: Int?
   /// The number of members that are Byzantine or have lost their state irrecoverably.
   package let byzantineCount: Int
   package let byzantineTolerated: Int
   /// One entry for each faulty member, in replica order.
   public let faults: [Fault]
-  /// Whether the protocol runs as published: with all its rules, enough replicas and no violation so far.
+  /// Whether no protocol rule is disabled, the cluster has enough replicas, and no invariant has
+  /// been violated.
   let isProtocolIntact: Bool
 
   /// The guarantees that remain under the current faults.
   package enum Status: Hashable, Sendable {
     /// Both safety and liveness are guaranteed.
     case holds
-    /// Only safety is guaranteed: a quorum is running, but it needs the help of a Byzantine
-    /// replica.
+    /// Only safety is guaranteed: enough replicas are running, but every quorum would have to
+    /// include a Byzantine replica.
     case mayStall
     /// Only safety is guaranteed: too few replicas are running to form a quorum.
     case noProgress
@@ -34,14 +37,15 @@ public struct Guarantee: Hashable, Sendable {
     public let isCrashed: Bool
     /// The replica's active Byzantine behaviours, in the order in which they were injected.
     public let behaviours: [ActiveFault.Behaviour]
-    /// Whether the replica has lost its state and is recovering it from the others (VRR 4.3).
+    /// Whether the replica has lost its state and is recovering it from the others (Viewstamped
+    /// Replication Revisited, §4.3).
     package let isRecovering: Bool
     /// Whether the replica runs as two copies with the same identity.
     public let hasTwin: Bool
     /// Whether the replica has lost its state and has no way to recover it.
     package let hasForgotten: Bool
-    /// Whether the replica has misbehaved and so counts as faulty permanently, even if it behaves
-    /// again.
+    /// Whether the replica has ever been Byzantine; if so, it counts as faulty even after it
+    /// follows the protocol again.
     public let isPermanent: Bool
   }
 

@@ -26,6 +26,7 @@ package struct RandomSource: Hashable, Sendable {
     choices[choices.index(choices.startIndex, offsetBy: below(choices.count))]
   }
 
+  /// Returns true with a probability of `percent` in 100.
   package mutating func chance(_ percent: Int) -> Bool { below(100) < percent }
 
   package mutating func number(_ range: ClosedRange<Int>) -> Int {

@@ -3,12 +3,13 @@ internal import Simulation
 
 /// The random actions of Byzantine replicas.
 ///
-/// To add a Byzantine fault to random walks, add a weighted row to one of the tables below.
+/// To add a Byzantine fault to the randomised runs, add a weighted row to one of the tables below.
 extension RandomWalk {
   /// One randomly chosen action of a Byzantine replica.
   typealias ByzantineAction = @Sendable (_ walk: inout RandomWalk, _ replica: ReplicaID) -> Void
 
-  /// The actions that a Byzantine replica can take in one round, with their weights.
+  /// The actions that a Byzantine replica can take in one round of fault injection, with their
+  /// weights.
   private static let byzantineActions: [RandomSource.WeightedChoice<ByzantineAction>] = [
     .init(5) { $0.chooseBehaviour(for: $1) },
     .init(16) { $0.attempt(.misbehave($1, $0.randomSource.faultSpecification(in: $0.world))) },
@@ -100,8 +101,9 @@ extension RandomWalk {
     }
   }
 
-  /// Randomly chooses the peers of each of a twinned replica's two copies; a peer in neither group
-  /// talks to both.
+  /// Randomly assigns peers to the two copies of a replica that runs twice (a twin).
+  ///
+  /// A peer in neither group exchanges messages with both copies.
   private mutating func randomTwinGroups(without replica: Principal) -> [[Principal]] {
     guard randomSource.chance(85) else { return [] }
     var groups: [[Principal]] = [[], []]

@@ -14,8 +14,9 @@ extension RandomWalk {
     attempt(.run(duration))
   }
 
-  /// Sends Byzantine VIEW-CHANGEs for the next views, then usually makes the correct replicas time
-  /// out.
+  /// Sends Byzantine VIEW-CHANGEs for the next views.
+  ///
+  /// Then, in 80 % of calls, fires the view-change timers of the correct replicas.
   mutating func attackViewChange() {
     for attacker in byzantineReplicas where randomSource.chance(70) {
       sendViewChangesAhead(attacker)
@@ -43,11 +44,12 @@ extension RandomWalk {
     }
   }
 
-  /// Sends a VIEW-CHANGE for each of the next views to that view's primary and to some backups (the
-  /// witnesses).
+  /// Sends a VIEW-CHANGE for each of the next f + 1 views to that view's primary and to some
+  /// backups, called witnesses here.
   ///
-  /// With MACs the primary's copy is valid only for the primary, so the other backups depend on the
-  /// witnesses. The witnesses then receive a VIEW-CHANGE for a still later view.
+  /// With MACs, only the primary can authenticate the message sent to the primary, so the other
+  /// backups depend on the witnesses. The witnesses then receive a VIEW-CHANGE for a still later
+  /// view.
   private mutating func sendViewChangesAhead(_ attacker: ReplicaID) {
     let (currentView, members): (View, Membership) = (trial.highestView, world.members)
     let views: [View] = (1...members.cluster.faultsTolerated + 1).map {
@@ -57,7 +59,8 @@ extension RandomWalk {
     let witnesses: [ReplicaID] = members.replicas.filter {
       $0 != attacker && !primaries.contains($0) && randomSource.chance(90)
     }
-    // A replica's view never decreases, so an attacker that is ahead restarts with an empty disk.
+    // A replica's view never decreases, so an attacker that is already in a later view must restart
+    // with an empty disk.
     if world.summary(of: attacker).view > currentView {
       attempt(.crash(attacker))
       attempt(.restartEmpty(attacker))

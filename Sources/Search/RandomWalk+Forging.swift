@@ -49,8 +49,9 @@ extension RandomWalk {
           content: .reply(world.summary(of: replica).view, name, result: "LIE"))))
   }
 
-  /// Returns a random view in the epoch of `current` or an earlier one, numbered at most three
-  /// above `current` within its epoch.
+  /// Returns a random view from the membership epoch of `current` or an earlier epoch.
+  ///
+  /// The view's number within its epoch is at most three higher than that of `current`.
   private mutating func view(near current: View) -> View {
     let viewsPerEpoch: Int = current.numberInEpoch + 4
     let index: Int = randomSource.number(0...(current.epoch + 1) * viewsPerEpoch - 1)

@@ -3,7 +3,7 @@ internal import Simulation
 
 /// Random network faults, crashes and restarts.
 extension RandomWalk {
-  /// One randomly chosen action of a walk.
+  /// One randomly chosen action of a randomised run.
   typealias RandomAction = @Sendable (_ walk: inout RandomWalk) -> Void
 
   /// The faults that can affect a single message, with their weights.

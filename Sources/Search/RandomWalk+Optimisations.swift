@@ -1,12 +1,13 @@
 internal import PBFT
 internal import Simulation
 
-/// The part of `soak --mixed` that exercises MACs and the optimisations of section 5.
+/// The part of `soak --mixed` that exercises MACs and the optimisations of §5.
 extension RandomWalk {
   /// Enables a random combination of MACs and optimisations in about two out of three
   /// configurations.
   ///
-  /// A separate random generator keeps the seed's other settings unaffected.
+  /// These choices use a separate generator, so that they do not change the other settings drawn
+  /// from the same seed.
   static func mixOptimisations(into configuration: inout Configuration) {
     var randomSource: RandomSource = RandomSource(~configuration.seed)
     guard randomSource.chance(70) else { return }
@@ -23,8 +24,9 @@ extension RandomWalk {
     configuration.settings = settings
   }
 
-  /// Returns a client's next operation: an append or, with optimisations enabled, also a read or a
-  /// write that may repeat a value.
+  /// Returns a client's next operation, which is normally an append.
+  ///
+  /// With optimisations enabled, it can also be a `get`, or a `put` of one of two fixed values.
   mutating func randomOperation(of client: ClientID) -> Operation {
     let append: Operation = .append(key: "x", value: "\(client.index)")
     guard world.settings.hasOptimisations else { return append }

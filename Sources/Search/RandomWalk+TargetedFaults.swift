@@ -1,9 +1,11 @@
 internal import PBFT
 internal import Simulation
 
-/// The part of `soak --mixed` that combines optional features and targets faults at one replica.
+/// The part of `soak --mixed` that combines optional features and concentrates faults on one
+/// replica.
 ///
-/// Evenly spread faults rarely leave a replica lagging just when its role changes.
+/// Faults that are spread over all replicas would rarely leave a replica lagging just when its role
+/// changes.
 extension RandomWalk {
   private typealias TargetedAction =
     @Sendable (_ walk: inout RandomWalk, _ target: ReplicaID) -> Void
@@ -23,8 +25,8 @@ extension RandomWalk {
     .init(22) { walk, _ in walk.randomSource.draw(from: RandomWalk.roundActions)(&walk) },
   ]
 
-  /// Randomises the cluster size, spare replicas, request pipelining and clock skew of a
-  /// configuration.
+  /// Randomises the cluster size, the number of standby replicas, request pipelining and clock
+  /// skew.
   static func mixFeatures(
     into configuration: inout Configuration, _ randomSource: inout RandomSource
   ) {
@@ -36,16 +38,18 @@ extension RandomWalk {
     configuration.settings.outstanding = randomSource.element(of: [1, 1, 2, 3])
     configuration.settings.keepsOrder =
       configuration.settings.outstanding == 1 || randomSource.chance(70)
-    // The additional client is mostly idle, so that it stays in epoch 0.
+    // Add a client that is mostly idle, so that it knows only the initial membership (epoch 0).
     configuration.clientCount += 1
     guard randomSource.chance(30) else { return }
     configuration.skew = .milliseconds(randomSource.below(50))
-    // A clock bound below latency plus skew would make backups reject correct proposals.
+    // Backups reject a proposal whose clock value is off by more than `clockBound`, so the bound
+    // must exceed latency plus skew.
     configuration.settings.clockBound = .milliseconds(
       configuration.mostLatency.microseconds / 1_000 + randomSource.number(60...400))
   }
 
-  /// Injects faults until the rounds are used up or an invariant is violated.
+  /// Injects 10 to 50 rounds of faults, focused on one random replica, and stops early if an
+  /// invariant is violated.
   package mutating func injectTargetedFaults() {
     let target: ReplicaID = randomSource.element(of: replicas)
     for _ in 0..<randomSource.number(10...50) where world.violations.isEmpty {

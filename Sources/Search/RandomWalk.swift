@@ -9,7 +9,7 @@ package import Simulation
 package struct RandomWalk: Sendable {
   package let seed: UInt64
   package internal(set) var trial: Trial
-  /// The source of the walk's random choices.
+  /// The source of the run's random choices.
   package var randomSource: RandomSource
   /// The replicas that are Byzantine from the start.
   package let byzantineReplicas: [ReplicaID]
@@ -17,13 +17,15 @@ package struct RandomWalk: Sendable {
   /// The client that is faulty from the start, if there is one; it does not count against f.
   package let faultyClient: ClientID?
 
-  /// Whether the walk repeatedly reconfigures the cluster.
+  /// Whether the run repeatedly reconfigures the cluster.
   let changesMembers: Bool
 
-  /// Creates a walk, without running it, in a cluster in which `rulesOff` are disabled.
+  /// Sets up a randomised run, without starting it, in which the protocol rules in `rulesOff` are
+  /// disabled.
   ///
-  /// A mixed walk may use MACs and the optimisations of section 5, unless `optimised` is false.
-  /// With `release`, the replicas behave as they did in that release.
+  /// With `mixed`, the run combines optional features. These include MACs and the optimisations of
+  /// §5, unless `optimised` is false. With `release`, the replicas behave as they did in that
+  /// PBFTScope release.
   package init(
     seed: UInt64, rulesOff: RuleSet = [], changingMembers changesMembers: Bool = false,
     mixed isMixed: Bool = false, optimised mayOptimise: Bool = true, like release: Release? = nil,
@@ -68,7 +70,8 @@ package struct RandomWalk: Sendable {
     }
   }
 
-  /// Continues a trial with its Byzantine replicas; if there are none, the primary turns Byzantine.
+  /// Continues the run in `trial` with the same Byzantine replicas; if there are none, the primary
+  /// turns Byzantine.
   init(attacking trial: Trial) {
     self.trial = trial
     seed = trial.world.configuration.seed
@@ -103,7 +106,8 @@ package struct RandomWalk: Sendable {
   /// The default number of rounds of fault injection.
   package static let roundCount = 150
 
-  /// Runs a walk until it ends or `isOver` returns true, and returns the outcome.
+  /// Performs the randomised run for `seed` until it ends or `isOver` returns true, and returns the
+  /// outcome.
   package static func outcome(
     of seed: UInt64, rulesOff: RuleSet = [], changingMembers: Bool = false, mixed: Bool = false,
     until isOver: () -> Bool = { false }
@@ -116,14 +120,15 @@ package struct RandomWalk: Sendable {
 
   /// Injects faults, then stops them and checks that the cluster recovers.
   ///
-  /// The walk ends early if an invariant is violated.
+  /// The run ends early if an invariant is violated.
   package mutating func finish(until isOver: () -> Bool = { false }) {
     if trial.isMixed { injectTargetedFaults() } else { injectFaults() }
     guard world.violations.isEmpty else { return }
     trial.recover(until: isOver)
   }
 
-  /// Whether some faults affect only certain messages, parts of a message or one replica's timeout.
+  /// Whether the run also injects narrow faults, which affect one message kind, one part of a
+  /// message or one replica's timeout.
   ///
   /// Only every fifth seed uses such faults, so that the runs of the other seeds stay unchanged.
   var usesFineGrainedFaults: Bool { seed % 5 == 4 }
@@ -163,8 +168,8 @@ extension RandomWalk {
     },
   ]
 
-  /// Runs some hundreds of deliveries, interleaved with every fault that the network and at most f
-  /// Byzantine replicas can cause.
+  /// Alternates brief periods of simulation with random requests and faults, until `rounds` are
+  /// done or an invariant is violated.
   package mutating func injectFaults(rounds: Int = RandomWalk.roundCount) {
     for _ in 0..<rounds {
       attempt(.run(.milliseconds(randomSource.number(0...40))))

@@ -1,6 +1,6 @@
 /// One of several equal parts of a search, for running on separate machines.
 ///
-/// The units of work are numbered from 0 and dealt out in turn, so the parts are disjoint and
+/// The units of work are numbered from 0 and assigned round-robin, so the parts are disjoint and
 /// together cover the whole search.
 package struct Shard: Hashable, Sendable, CustomStringConvertible {
   /// The number of this shard, from 1 to ``count``.
@@ -23,6 +23,6 @@ package struct Shard: Hashable, Sendable, CustomStringConvertible {
 
   package var description: String { "\(number)/\(count)" }
 
-  /// Returns the numbers of this shard's units of work that are below `total`.
+  /// Returns the indices in `0..<total` of the work units that belong to this shard.
   func units(below total: Int) -> StrideTo<Int> { stride(from: number - 1, to: total, by: count) }
 }

@@ -59,8 +59,8 @@ extension Trial {
   /// Returns the view by which a request must execute: normally f + 1 views after `first`.
   ///
   /// The limit is later if a random primary order puts more than f faulty primaries in a row. A
-  /// view whose proposal missed the clock bound need not succeed either, because a resent proposal
-  /// keeps its clock value.
+  /// view may also fail if its proposal arrived too late to pass the backups' clock check, because
+  /// resending does not update the proposal's clock value.
   private func lastViewAllowed(after first: View) -> View {
     var (view, count, mustSucceed): (View, Int, Bool) = (first, 0, false)
     let members: Membership = world.members

@@ -32,11 +32,11 @@ extension Trial {
     }
   }
 
-  /// Whether `replica` cannot obtain proof of its next batch, which with MACs takes the primary or
-  /// f + 1 DECIDED messages.
+  /// Whether `replica` has no way to authenticate the next batch that it must execute.
   ///
-  /// The next request causes a view change that replaces the faulty primary and re-proposes the
-  /// batch.
+  /// With MACs, the batch must come from the primary, or be forwarded by f + 1 replicas in DECIDED
+  /// messages. The next client request causes a view change that replaces the faulty primary and
+  /// re-proposes the batch.
   private func cannotVerifyNextBatch(_ replica: Replica) -> Bool {
     let replicasAhead: Int = correctReplicas.count { $0.lastExecuted > replica.lastExecuted }
     return world.settings.usesMACs && world.isFaulty(replica.primary)
@@ -44,10 +44,10 @@ extension Trial {
       && (1..<world.cluster.weakQuorum).contains(replicasAhead)
   }
 
-  /// Whether a missed NEW-VIEW for `view` cannot be obtained, because with MACs only the view's
-  /// faulty primary could resend it.
+  /// Whether a replica that missed the NEW-VIEW for `view` has no way to obtain it.
   ///
-  /// A replica that missed it relies on forwarded decisions until the next view change.
+  /// With MACs only the view's primary can resend a NEW-VIEW, and a faulty primary may not. Until
+  /// the next view change, the replica relies on other replicas to forward committed batches.
   private func cannotEnter(_ view: View) -> Bool {
     world.settings.usesMACs && view.numberInEpoch > 0
       && world.isFaulty(world.settings.primary(of: view))
@@ -75,11 +75,11 @@ extension Trial {
 
   /// Checks that the correct replicas converge within a minute after all links are healed.
   ///
-  /// Both ends of a healed link announce its recovery. Requests still in progress after the minute
-  /// are left to the liveness check.
+  /// Both ends of a healed link announce that the link works again. Requests still in progress
+  /// after the minute are left to the liveness check.
   mutating func checkConvergence(until isOver: () -> Bool = { false }) {
-    // Replicas request missing messages when the resend timer fires, so convergence is not
-    // guaranteed without that rule.
+    // Replicas request missing messages when the resend timer fires, so they need not converge if
+    // resending is disabled.
     guard livenessFailure == nil, !isAbandoned, !world.rulesOff.contains(.resend) else { return }
     let end = world.now + .seconds(60)
     while world.now < end, !world.holds(.idle) {

@@ -12,7 +12,8 @@ extension Trial {
 
   /// Stops the faults, and checks that lagging replicas catch up and pending requests complete.
   ///
-  /// A plain PBFT trial then cuts one replica off for a while and checks convergence again.
+  /// A PBFT run without `--mixed` then isolates one replica for a while and checks convergence
+  /// again.
   mutating func recover(until isOver: () -> Bool = { false }) {
     stopFaults()
     if !world.supports(.certificates) { return checkCrashTolerantLiveness(until: isOver) }
@@ -36,7 +37,7 @@ extension Trial {
     for message in world.inFlight where message.isHeld { attempt(.release(.number(message.id))) }
   }
 
-  /// The number of steps after which a trial is abandoned.
+  /// The number of simulation steps after which a run is abandoned.
   ///
   /// A limit is needed because a client that was forced to retry twenty times backs off for twelve
   /// days, while the other nodes keep running.
@@ -48,11 +49,12 @@ extension Trial {
 
   var stepLimit: Int { isMixed ? Self.maxMixedSteps : Self.maxSteps }
 
-  /// Keeps submitting requests until every correct replica has executed the earlier ones, then
-  /// waits for the remaining replies.
+  /// Checks that every correct replica executes the requests submitted so far, and that all correct
+  /// clients get their replies.
   ///
-  /// The check is abandoned at the step limit, or when `isOver` returns true; both are tested every
-  /// half second of virtual time.
+  /// New requests keep the cluster busy until the replicas have caught up. The check is abandoned
+  /// at the step limit, or when `isOver` returns true; both are tested every half second of virtual
+  /// time.
   package mutating func checkLiveness(until isOver: () -> Bool = { false }) {
     guard livenessFailure == nil, world.violations.isEmpty else { return }
     if !world.supports(.certificates) { return checkCrashTolerantLiveness(until: isOver) }
@@ -128,7 +130,8 @@ extension Trial {
       guard world.holds(.accepted(name, result: nil)) else {
         return unansweredFailure(name, since: startTime)
       }
-      // No replica executes a fast read.
+      // A fast read (§5.1) is answered without being ordered, so replicas do not record it as
+      // executed.
       if world.isFastRead(name) { continue }
       for replica in correctReplicas {
         let reply = replica.state.replies[name.client]

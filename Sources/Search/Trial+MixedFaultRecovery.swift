@@ -6,7 +6,8 @@ extension Trial {
   /// Checks that the cluster recovers from the faults of `soak --mixed`.
   ///
   /// Requests must complete even under attack, and replicas must catch up even after missing a
-  /// reconfiguration. Keys erased at the end of an epoch must not let a replica mislead a client.
+  /// reconfiguration. A replica erases its keys when a membership epoch ends, so it must be unable
+  /// to forge replies for that epoch.
   mutating func recoverFromMixedFaults(until isOver: () -> Bool) {
     var attackedTrial: Trial = self
     attackedTrial.checkProgressUnderAttack(until: isOver)
@@ -14,7 +15,8 @@ extension Trial {
       return self = attackedTrial
     }
     checkConvergence(until: isOver)
-    // A client learns the epoch from its first reply, so this is checked before the load starts.
+    // Try the forged replies before submitting more requests, because a client learns the current
+    // epoch from its first reply.
     var probe: Trial = self
     probe.replyWithErasedKeys()
     guard probe.world.violations.isEmpty else { return self = probe }
@@ -24,7 +26,8 @@ extension Trial {
     }
   }
 
-  /// Makes replicas that have left epoch 0 forge replies to a client that is still in epoch 0.
+  /// Makes reconfigured replicas forge replies to a client that knows only the initial membership
+  /// (epoch 0).
   private mutating func replyWithErasedKeys() {
     guard
       let client = world.clients.first(where: {
@@ -41,8 +44,8 @@ extension Trial {
     }
   }
 
-  /// Crashes one replica during a reconfiguration and a request, and checks that it catches up
-  /// after restarting.
+  /// Keeps one replica crashed during a reconfiguration and a request, then restarts it and checks
+  /// that it catches up.
   private mutating func missReconfiguration(until isOver: () -> Bool) {
     var randomSource: RandomSource = RandomSource(world.configuration.seed)
     let crashedReplica: ReplicaID = randomSource.element(

@@ -13,19 +13,20 @@ package struct Trial: Sendable {
   /// injected.
   var faultCommandCount: Int?
   private var eventCounts = WalkStatistics()
-  /// The trace events so far; empty unless the trial was created to keep them.
+  /// The trace events so far; empty unless `keepsTraceEvents` is true.
   package private(set) var traceEvents: [TraceEvent] = []
   private let keepsTraceEvents: Bool
-  /// The progress that was still missing long after the faults stopped, if any.
+  /// The liveness failure found after the faults stopped; nil if none was found.
   var livenessFailure: LivenessFailure?
-  /// The ways in which correct replicas still differed when all links were healed and no request
-  /// was pending.
+  /// The legitimate reasons why correct replicas still differed in state after all links were
+  /// healed and all requests answered.
   var divergences: Set<DivergenceCause> = []
   /// Bit i is set if a lossy link or a command dropped a message from or to replica i.
   var messageLossMask: UInt16 = 0
-  /// The views in which a correct backup got a correct primary's proposal too late for the clock bound.
+  /// The views in which a correct backup rejected a correct primary's proposal because its clock
+  /// value was too old on arrival.
   private(set) var viewsWithLateProposals: Set<View> = []
-  /// Whether the trial was stopped before the liveness check reached a verdict.
+  /// Whether the run was stopped before the liveness check reached a verdict.
   var isAbandoned = false
   /// Whether the additional checks of `soak --mixed` apply.
   let isMixed: Bool
@@ -38,7 +39,7 @@ package struct Trial: Sendable {
     keepsTraceEvents = keepingTraceEvents
   }
 
-  /// The statistics of the trial so far.
+  /// The statistics of this run so far.
   package var statistics: WalkStatistics {
     var statistics = eventCounts
     statistics.runCount = 1
@@ -80,8 +81,9 @@ package struct Trial: Sendable {
     for case .replica(let replica) in endpoints { messageLossMask |= 1 << UInt16(replica.index) }
   }
 
-  /// Whether a message from or to `replica` was dropped on a link that stayed up, so that no link
-  /// recovery triggers a resend.
+  /// Whether a message from or to `replica` was dropped while its link stayed up.
+  ///
+  /// Healing a cut link triggers a resend, but this kind of loss does not.
   func hasLostMessage(_ replica: ReplicaID) -> Bool {
     messageLossMask & (1 << UInt16(replica.index)) != 0
   }

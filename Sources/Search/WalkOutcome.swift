@@ -1,21 +1,22 @@
 internal import PBFT
 package import Simulation
 
-/// The result of one random walk: its commands, its statistics, and any safety or liveness failure.
+/// The result of one randomised run: its commands, its statistics, and any safety or liveness
+/// failure.
 package struct WalkOutcome: Sendable {
   package let seed: UInt64
   package let configuration: Configuration
   /// Whether the additional checks of `soak --mixed` applied.
   let isMixed: Bool
-  /// All commands that the walk performed.
+  /// All commands that the run performed.
   package let commands: [Command]
   /// How many of the commands came before the faults stopped.
   package let faultCommandCount: Int
   package let statistics: WalkStatistics
   /// The invariants that did not hold.
   package let violations: [Violation]
-  /// A description of the progress still missing long after the faults stopped; nil if there was no
-  /// liveness failure.
+  /// A description of how the cluster failed to make progress after the faults stopped; nil if it
+  /// did not fail.
   package let livenessFailure: String?
   /// The condition that should hold after the commands; it is false if the run failed.
   package let expectation: Condition
@@ -38,6 +39,6 @@ package struct WalkOutcome: Sendable {
     violatingWorld = violations.isEmpty ? nil : world
   }
 
-  /// Whether the walk had neither a safety violation nor a liveness failure.
+  /// Whether the run had neither a safety violation nor a liveness failure.
   package var isSuccess: Bool { violations.isEmpty && livenessFailure == nil }
 }

@@ -1,7 +1,7 @@
 package import PBFT
 internal import Simulation
 
-/// Counts of what happened in one or more random walks.
+/// Event counts for one or more randomised runs.
 package struct WalkStatistics: Hashable, Sendable {
   package internal(set) var runCount = 0
   package internal(set) var steps = 0
@@ -14,12 +14,12 @@ package struct WalkStatistics: Hashable, Sendable {
   /// The highest view that any replica was active in.
   package private(set) var highestView = View(0)
   package internal(set) var violations = 0
-  /// The number of runs in which progress was still missing long after the faults stopped.
+  /// The number of runs in which the cluster failed to make progress after the faults stopped.
   package internal(set) var livenessFailures = 0
   /// The number of runs that were stopped before the liveness check reached a verdict.
   package internal(set) var abandonedRuns = 0
-  /// The number of runs in which a dropped message left a correct replica behind, with all links
-  /// healed and no request pending.
+  /// The number of runs in which a correct replica still lagged after the network had healed,
+  /// because a message was dropped.
   package internal(set) var divergedByLoss = 0
   /// The number of runs in which a replica started a view change that no other replica had a reason
   /// to join.

@@ -1,16 +1,18 @@
 internal import PBFT
 internal import Simulation
 
-/// A change in the delivery of one copy of a message, extracted from a trace event.
+/// A change in the delivery of a message to one recipient, extracted from a trace event.
 ///
 /// Every tab and export derives a message's status from these events, through ``DeliveryState``.
 struct DeliveryEvent: Sendable {
   enum Change: Sendable {
-    /// A new copy is in flight or held. If the network has duplicated it, `original` is the other copy.
+    /// The message has entered the network.
+    ///
+    /// For a duplicate made by the network, `original` is the ID of the duplicated message.
     case sent(DeliveryStatus, original: Int?)
     case statusChanged(DeliveryStatus)
     case altered
-    /// The recipient decides on a message that it had buffered (§4.4).
+    /// The recipient processes a message that it had buffered, with this result (§4.4).
     case judgedLater(RuleResult)
   }
 
@@ -20,7 +22,8 @@ struct DeliveryEvent: Sendable {
   let message: Message
   let to: Principal
   let change: Change
-  /// Whether the event happened at a twin, the second instance of a Byzantine replica.
+  /// Whether the event happened at the second copy (the twin) of a Byzantine replica that runs
+  /// twice.
   let isAtTwin: Bool
   let step: Int
   let time: Instant
@@ -63,7 +66,7 @@ struct DeliveryEvent: Sendable {
   }
 }
 
-/// The reason why a step resends earlier messages.
+/// The reason why a replica resends earlier messages.
 enum ResendCause {
   case timer, status
   /// An idle leader of VR or Multi-Paxos repeats its last COMMIT.

@@ -1,14 +1,15 @@
 package import PBFT
 internal import Simulation
 
-/// The delivery state of one copy of a message, built by applying its events in order.
+/// The delivery state of a message to one recipient, built by applying its delivery events in
+/// order.
 package struct DeliveryState: Hashable, Sendable {
   /// The message after any alteration; nil before the first event.
   package private(set) var message: Message?
   package private(set) var isAltered: Bool = false
-  /// The delivery status, including the verdict on arrival but not `laterVerdict`.
+  /// The delivery status up to the message's arrival; it does not reflect `laterVerdict`.
   package var status: DeliveryStatus = .unknown
-  /// The verdict on a message that was buffered on arrival.
+  /// The result of processing a message that the recipient had first buffered; nil until then.
   private(set) var laterVerdict: RuleResult?
   /// The actual or scheduled arrival time; nil if the message is held or was lost in transit.
   private(set) var arrival: Instant?
@@ -36,8 +37,7 @@ package struct DeliveryState: Hashable, Sendable {
   /// The status with the recipient's latest verdict.
   package var latestStatus: DeliveryStatus { laterVerdict.map(DeliveryStatus.judged) ?? status }
 
-  /// The rule result that made the recipient buffer the message; nil unless the message is still
-  /// buffered.
+  /// The reason why the recipient buffered the message; nil unless the message is still buffered.
   var deferral: RuleResult? {
     if case .judged(let result) = latestStatus, result.isDeferred { result } else { nil }
   }
@@ -45,7 +45,8 @@ package struct DeliveryState: Hashable, Sendable {
   /// Whether the status and verdict can no longer change.
   package var isFinal: Bool { status.isFinal && deferral == nil }
 
-  /// Whether `verdict`, a decision on a buffered message, applies to this copy.
+  /// Whether the event `verdict`, in which a node processes a buffered message, refers to this
+  /// message and recipient.
   func isDecided(by verdict: DeliveryEvent) -> Bool {
     recipient == verdict.to && deferral != nil && verdict.step >= step
       && isAtTwin == verdict.isAtTwin && message == verdict.message

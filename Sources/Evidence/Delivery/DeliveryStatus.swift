@@ -1,15 +1,16 @@
 public import PBFT
 public import Simulation
 
-/// The delivery status of one copy of a message.
+/// The delivery status of a message to one recipient.
 ///
 /// All tabs, symbols and explanations use this type, so that they always agree.
 public enum DeliveryStatus: Hashable, Sendable {
   /// The message has not been sent to this recipient.
   case unsent
-  /// The message is the recipient's own, so it needs no delivery.
+  /// The recipient is also the sender, so the message needs no delivery.
   case own
   case onItsWay(arrives: Instant)
+  /// The network holds the message back until it is released.
   case held
   /// The message will never arrive, because it was dropped or a faulty sender withheld it.
   case lost(TraceEvent.Loss)
@@ -20,7 +21,8 @@ public enum DeliveryStatus: Hashable, Sendable {
   /// The status has not been determined yet.
   case unknown
 
-  /// Creates the status of a message in flight; a nil `due` means that the message is held.
+  /// Creates the status of a message that will arrive at `due`; nil means that the network holds
+  /// the message back.
   package init(due: Instant?) { self = due.map(Self.onItsWay) ?? .held }
 
   /// A delivery status without its details; each category is displayed as one symbol.
@@ -85,7 +87,7 @@ extension RuleResult {
     return have > need
   }
 
-  /// Whether the receiver has buffered the message and will give a second verdict on it.
+  /// Whether the recipient has buffered the message to process it later.
   package var isDeferred: Bool {
     verdict == .kept
       && [

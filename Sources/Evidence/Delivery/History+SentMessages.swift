@@ -3,22 +3,26 @@ public import Simulation
 
 /// Tracks one message through the whole history.
 ///
-/// Message IDs increase along a branch, so a binary search over the snapshots finds the sending
-/// step. From there, only the snapshot intervals that may affect the message are replayed.
+/// Message IDs increase with time, so a binary search over the history's snapshots finds the step
+/// that sent the message. After that step, an interval between two snapshots is replayed only if it
+/// may affect the message.
 extension History {
-  /// The maximum number of snapshot intervals replayed after the one that contains the send, about
-  /// 10 ms of work in total.
+  /// The maximum number of intervals between snapshots that are replayed to follow a message after
+  /// it is sent.
+  ///
+  /// The interval in which it was sent does not count. The limit amounts to about 10 ms of work.
   private static let maxReplayedIntervals = 4
 
-  /// Returns the step of the current branch at which message copy `id` was sent, or nil if there is
-  /// no such copy.
+  /// Returns the step at which the message with this ID was sent, or nil if the current history
+  /// branch has no such message.
   ///
   /// The result may be later than the current step.
   public func stepOfSending(_ id: Int) -> Int? { findSendingStep(of: id)?.step }
 
-  /// Returns the message that copy `id` belongs to, with the current status of all its copies.
+  /// Returns the message with this ID, with its delivery status at every recipient of the same
+  /// multicast.
   ///
-  /// The result is nil if the copy has not been sent yet.
+  /// The result is nil if the message has not been sent yet.
   public func sentMessage(of id: Int) -> SentMessage? {
     var id = id
     guard id <= world.copiesSent else { return nil }
@@ -34,10 +38,11 @@ extension History {
     return nil
   }
 
-  /// The step at which a copy of a message was sent, with the events of that step.
+  /// The step at which a message was sent, with the events of that step.
   private struct SendingStep {
     let step: Int
-    /// The ID of the original if the copy is a network duplicate; otherwise nil.
+    /// The ID of the original message if this one is a duplicate made by the network; otherwise
+    /// nil.
     let originalID: Int?
     /// All trace events of the step.
     let traceEvents: [TraceEvent]
@@ -46,7 +51,8 @@ extension History {
     var laterEvents: [[TraceEvent]] = []
 
     init?(_ id: Int, in traceEvents: [TraceEvent]) {
-      // A message that the user withholds with `alter` was sent at an earlier step.
+      // Skip a step in which the user withholds a message: it looks like a send, but the message
+      // was sent earlier.
       if case .command(.alter(_, .withheld))? = traceEvents.first?.kind { return nil }
       for traceEvent in traceEvents {
         if let outgoing = traceEvent.kind.outgoingCopy, outgoing.id == id {
@@ -67,7 +73,7 @@ extension History {
       }
     }
     guard id > 0 else { return nil }
-    // Find the last snapshot taken before the copy was sent.
+    // Find the last snapshot taken before the message was sent.
     let snapshotIndex: Int =
       (1..<end / Self.snapshotInterval + 1).partitionPoint {
         world(at: $0 * Self.snapshotInterval).copiesSent >= id
@@ -110,8 +116,9 @@ extension History {
     tracker.sentMessage.lastTrackedStep = max(nextStep - 1, tracker.sentMessage.step)
   }
 
-  /// Whether `steps` may contain an event for the tracked copies; the range ends at a snapshot or
-  /// the current step.
+  /// Whether `steps` may contain an event that concerns the tracked message.
+  ///
+  /// The range must end at a snapshot or at the current step.
   private func mayAffectCopies(
     _ steps: ClosedRange<Int>, _ segments: [BranchSegment], _ tracker: DeliveryTracker
   ) -> Bool {
@@ -133,19 +140,20 @@ extension History {
   }
 }
 
-/// Tracks the copies of one message from step to step.
+/// Tracks the delivery of one message to each of its recipients, step by step.
 private struct DeliveryTracker {
   var sentMessage: SentMessage
   /// The index in `sentMessage.copies` of each copy, keyed by its ID.
   private var indexByID: [Int: Int] = [:]
-  /// Whether some copy is buffered for a view that its recipient has not entered yet.
+  /// Whether some recipient has buffered the message for a view that it has not entered yet.
   private(set) var awaitsView = false
   private var awaitedViews: [(index: Int, view: View)] = []
 
-  /// Starts tracking copy `id` and the rest of its multicast: the adjacent copies from the same
-  /// sender and step.
+  /// Starts tracking the message with this ID, and the copies that the same multicast sent to other
+  /// recipients.
   ///
-  /// The copies of a faulty sender may differ in content.
+  /// The copies of a multicast are consecutive sends by one node in one step. They may differ in
+  /// content if that node is faulty.
   init?(_ id: Int, _ traceEvents: [TraceEvent]) {
     let outgoing = traceEvents.compactMap(\.kind.outgoingCopy)
     guard let target = outgoing.first(where: { $0.id == id }), let firstEvent = traceEvents.first
@@ -177,10 +185,10 @@ private struct DeliveryTracker {
     record(traceEvents)
   }
 
-  /// Whether two consecutively sent copies belong to the same multicast.
+  /// Whether two consecutively sent messages belong to the same multicast.
   ///
-  /// A multicast addresses its recipients in order. It addresses a recipient twice only with
-  /// messages about the same request or sequence number.
+  /// A multicast addresses its recipients in ascending order. Two messages to the same recipient
+  /// belong together only if they concern the same request or sequence number.
   private static func belongTogether(
     _ first: (message: Message, to: Principal), _ second: (message: Message, to: Principal)
   ) -> Bool {
@@ -205,7 +213,7 @@ private struct DeliveryTracker {
     }
   }
 
-  /// Updates the copies with the trace events of one step.
+  /// Updates the delivery status at each recipient from the trace events of one step.
   mutating func record(_ traceEvents: [TraceEvent]) {
     for traceEvent in traceEvents {
       guard let event = DeliveryEvent(traceEvent) else { continue }
@@ -233,8 +241,10 @@ private struct DeliveryTracker {
     awaitsView = !awaitedViews.isEmpty
   }
 
-  /// Stops waiting for views that recipients have entered, because a buffered message is processed
-  /// on entering its view or never.
+  /// Removes from `awaitedViews` each view that the recipient has reached.
+  ///
+  /// If a replica does not process a buffered message when it enters the message's view, it never
+  /// will.
   private mutating func removeEnteredViews(_ traceEvents: [TraceEvent]) {
     for traceEvent in traceEvents {
       guard
@@ -251,7 +261,7 @@ private struct DeliveryTracker {
     }
   }
 
-  /// Whether `command` may refer to one of the tracked copies.
+  /// Whether `command` may act on a copy of the tracked message.
   func mayBeTargeted(by command: Command) -> Bool {
     switch command {
     case .deliver(let name), .drop(let name), .duplicate(let name), .hold(let name),

@@ -8,20 +8,21 @@ public struct SentMessage: Hashable, Sendable {
   /// The step at which the message was sent.
   public let step: Int
   public let time: Instant
-  /// The copies in order of ID, so network duplicates come last.
+  /// The message's copies, one per recipient, in order of ID; duplicates made by the network come
+  /// last.
   public internal(set) var copies: [SentCopy]
-  /// The last step up to which all events of the copies are known.
+  /// The last step up to which the delivery of this message has been tracked.
   public internal(set) var lastTrackedStep: Int
 
   public func copy(_ id: Int) -> SentCopy? { copies.first { $0.id == id } }
 }
 
-/// One copy of a message, with every event that concerns it since it was sent.
+/// The copy of a message that goes to one recipient, with every event that concerns it since it was
+/// sent.
 public struct SentCopy: Hashable, Sendable {
   public let id: Int
   public let to: Principal
-  /// The ID of the copy that the network duplicated to make this one; nil if the sender sent this
-  /// copy.
+  /// For a duplicate made by the network, the ID of the duplicated message; otherwise nil.
   public let original: Int?
   /// The message as it was sent, before any alteration.
   public let originalMessage: Message
@@ -33,7 +34,7 @@ public struct SentCopy: Hashable, Sendable {
 
   mutating func add(_ traceEvent: TraceEvent, _ event: DeliveryEvent) {
     traceEvents.append(traceEvent)
-    // A duplication changes only the new copy.
+    // Being duplicated does not change the state of the original message.
     if case .sent(_, original: id) = event.change { return }
     state.apply(event)
     if finalStatusTime == nil, status.isFinal { finalStatusTime = event.time }
@@ -42,7 +43,8 @@ public struct SentCopy: Hashable, Sendable {
   /// The current delivery status of the copy.
   public var status: DeliveryStatus { state.status }
 
-  /// The recipient's later verdict on a copy that it had buffered, with the time of that verdict.
+  /// The result and time of processing the message after the recipient had buffered it; nil if that
+  /// has not happened.
   public var judgedLater: (finding: RuleResult, time: Instant)? {
     state.laterVerdict.map { ($0, state.time) }
   }

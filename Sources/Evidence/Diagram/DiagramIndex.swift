@@ -5,14 +5,18 @@ package import Simulation
 package struct DiagramIndex: Sendable {
   package typealias Subject = MessageDiagram.Subject
 
-  /// The subject of each diagram, in order of first appearance.
+  /// The subject of each diagram, such as a sequence number or a view change, in order of first
+  /// appearance.
   package private(set) var subjects: [Subject] = []
   /// The subject of the diagram to show; nil before the first message.
   ///
-  /// In order of preference: the sequence number at which the last step violated an invariant, a
-  /// view change with traffic, the oldest sequence number with traffic, the newest subject.
+  /// The first of these that exists is chosen:
+  /// - The sequence number at which the last step violated an invariant.
+  /// - A view change whose messages are still being delivered.
+  /// - The oldest sequence number whose messages are still being delivered.
+  /// - The newest subject.
   package private(set) var current: Subject?
-  /// For each subject, the indices of its records.
+  /// For each diagram, the indices of its messages in `records`.
   private var recordIndices: [Subject: [Int]] = [:]
   private let records: ArraySlice<MessageLog.Record>
   private let step: Int
@@ -30,8 +34,8 @@ package struct DiagramIndex: Sendable {
       let record: MessageLog.Record = records[index]
       let state: MessageLog.Record.State = record.state(at: step)
       let kind: Message.Kind = state.message.kind
-      // A resent message matters only if the first copy did not get through. A DECIDED always
-      // answers a STATUS.
+      // A resent message is background traffic unless its recipient still needed it. The same holds
+      // for a DECIDED message, which forwards a committed batch in answer to a STATUS.
       let isHousekeeping: Bool =
         kind == .decided
         ? state.status.category == .late
@@ -52,7 +56,7 @@ package struct DiagramIndex: Sendable {
           parentSubjects[.checkpoint(n)] = subject
           recordIndices[subject] = []
           subjects.append(subject)
-          // A NEW-VIEW re-proposes by digest.
+          // A NEW-VIEW re-proposes only the digest, so look up the batch from an earlier proposal.
           batch = batch ?? state.message.digest.flatMap { batches[$0] }
         }
         for request in batch?.requests ?? [] {
@@ -116,8 +120,8 @@ package struct DiagramIndex: Sendable {
     recordIndices[subject, default: []].append(index)
   }
 
-  /// Chooses which subject with traffic to show: the latest view change, or else the oldest subject
-  /// that is not a request.
+  /// Chooses the diagram to show: the latest view change, or else the oldest subject other than a
+  /// request that is not yet proposed.
   package static func choose(among activeSubjects: [Subject]) -> Subject? {
     if let change = activeSubjects.last(where: { if case .viewChange = $0 { true } else { false } })
     {
@@ -126,7 +130,8 @@ package struct DiagramIndex: Sendable {
     return activeSubjects.first { if case .request = $0 { false } else { true } }
   }
 
-  /// Returns the diagram of a subject, which has only lines and columns if there are no messages.
+  /// Returns the diagram for `subject`; without messages, it has node lines and phase columns but
+  /// no arrows.
   ///
   /// Messages whose state last changed before `firstStep` are left out.
   package func diagram(of subject: Subject, in world: World, since firstStep: Int = 0)
@@ -146,8 +151,8 @@ package struct DiagramIndex: Sendable {
       if subject.isSecondary { continue }
       if let digest = message.requestDigest, !digests.contains(digest) { digests.append(digest) }
     }
-    // The first digest is drawn as the non-conflicting one, so digests that every receiver rejected
-    // go last.
+    // Every digest but the first is drawn as conflicting, so put the digests that all recipients
+    // rejected last.
     let rejected: [Digest] =
       digests.count < 2
       ? []

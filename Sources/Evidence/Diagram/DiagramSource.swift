@@ -22,7 +22,7 @@ package struct DiagramSource: Sendable {
 
   package private(set) var log: MessageLog = .complete
   package private(set) var rows: SequenceDiagramChunk
-  /// The highest view that a replica had entered at the start.
+  /// The highest view in which a replica was active when recording began.
   package let firstView: View
   private let principals: [Principal]
   /// The history of health changes of each node, indexed like `principals`.
@@ -30,7 +30,8 @@ package struct DiagramSource: Sendable {
   /// The last recorded step of the source history.
   private var lastRecordedStep: Int
 
-  /// Starts recording at the current step of `history`, and labels that step `step`.
+  /// Starts recording at the current step of `history`, which gets the step number `step` in the
+  /// diagrams.
   package init(_ history: History, at step: Int) {
     let world: World = history.world
     rows = SequenceDiagramChunk(from: step + 1)
@@ -41,9 +42,10 @@ package struct DiagramSource: Sendable {
     lastRecordedStep = history.step
   }
 
-  /// Records what has happened since the last call, all under one step number.
+  /// Records the events since the last call, and gives them all the step number `step`.
   ///
-  /// This lets a mirrored simulation use the step numbers of the history that it follows.
+  /// This lets a second simulation, which runs alongside the main one for comparison, use the main
+  /// one's step numbers.
   package mutating func follow(_ history: History, at step: Int) {
     guard lastRecordedStep < history.step else { return }
     let world: World = history.world
@@ -63,12 +65,12 @@ package struct DiagramSource: Sendable {
     }
   }
 
-  /// Returns a node's initial health, followed by every change.
+  /// Returns a node's initial fault status, followed by every change to it.
   package func health(of node: Principal) -> [Health] {
     principals.firstIndex(of: node).map { healthChanges[$0] } ?? []
   }
 
-  /// Returns a node's health at `step`, or nil if the node is not in the cluster.
+  /// Returns a node's fault status at `step`, or nil if the node is not in the cluster.
   package func health(of node: Principal, at step: Int) -> Health? {
     let entries: [Health] = health(of: node)
     return entries.last { $0.step <= step } ?? entries.first

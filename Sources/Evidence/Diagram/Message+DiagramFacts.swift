@@ -44,7 +44,8 @@ extension Message {
 }
 
 extension ViewChange {
-  /// The sequence numbers and digests in *P*, whether proved or claimed.
+  /// The sequence numbers and digests in the set *P* of prepared requests, which has certificates
+  /// only if signatures are used.
   package var preparedDigests: [(sequence: SequenceNumber, digest: Digest)] {
     claims?.prepared.map { ($0.sequence, $0.digest) } ?? prepared.map { ($0.sequence, $0.digest) }
   }

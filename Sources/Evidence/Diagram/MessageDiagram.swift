@@ -15,16 +15,20 @@ package struct MessageDiagram: Hashable, Sendable {
     case viewChange(View)
     /// A checkpoint whose sequence number has no diagram.
     case checkpoint(SequenceNumber)
-    /// A request that is sent again after it was proposed; only in a complete ``MessageLog``.
+    /// A request that is sent again after it was proposed.
+    ///
+    /// Only exports show this diagram.
     case retransmission(ClientID, Timestamp)
-    /// A burst of state transfer, recovery and request fetching that starts at the given time; only
-    /// in a complete ``MessageLog``.
+    /// A burst of state-transfer, recovery and fetch messages that starts at the given time.
+    ///
+    /// Only exports show this diagram.
     case catchUp(Instant)
-    /// A burst of STATUS, NEW-KEY and redundant resent messages that starts at the given time; only
-    /// in a complete ``MessageLog``.
+    /// A burst of STATUS, NEW-KEY and needlessly resent messages that starts at the given time.
+    ///
+    /// Only exports show this diagram.
     case housekeeping(Instant)
 
-    /// The view of an agreement or view change; nil for other subjects.
+    /// The view that a sequence-number or view-change diagram shows; nil for other diagrams.
     package var view: View? {
       switch self {
       case .sequence(_, let view), .viewChange(let view): view
@@ -32,12 +36,13 @@ package struct MessageDiagram: Hashable, Sendable {
       }
     }
 
-    /// The sequence number whose agreement the diagram shows; nil for other subjects.
+    /// The sequence number whose agreement the diagram shows; nil for other diagrams.
     package var sequence: SequenceNumber? {
       if case .sequence(let n, _) = self { n } else { nil }
     }
 
-    /// Whether the subject is background traffic, which only a complete ``MessageLog`` records.
+    /// Whether the diagram shows background traffic, which is recorded for exports but not for the
+    /// screen.
     package var isSecondary: Bool {
       switch self {
       case .request, .sequence, .viewChange, .checkpoint: false
@@ -49,7 +54,7 @@ package struct MessageDiagram: Hashable, Sendable {
   package enum Axis: Hashable, Sendable {
     /// A column of equal width for each kind of message.
     case phases
-    /// Simulated time, so that a slow message is a flat arrow.
+    /// The horizontal axis is simulated time, so a slower message has a longer arrow.
     case time
   }
 
@@ -90,9 +95,10 @@ package struct MessageDiagram: Hashable, Sendable {
   package let digests: [Digest]
   /// The range of the time axis, which always has a positive length.
   package let times: ClosedRange<Instant>
-  /// The length on the time axis of an arrow that does not arrive.
+  /// The latency with which a held or lost message is drawn on the time axis.
   let usualLatency: Duration
-  /// Whether tentative replies share the column of the COMMITs, since both leave after the prepare phase (§5.1).
+  /// Whether tentative replies are drawn in the COMMIT column, because both are sent right after
+  /// the prepare phase (§5.1).
   package let repliesDuringCommit: Bool
 
   /// Whether the diagram shows a READ that has not been resent as an ordered request.
@@ -137,14 +143,17 @@ package struct MessageDiagram: Hashable, Sendable {
 }
 
 extension MessageDiagram.Subject {
-  /// Creates the subject of a message; fails for STATUS, state transfer and recovery, which the
-  /// Diagram tab does not show.
+  /// Determines which diagram a message belongs to.
+  ///
+  /// The result is nil for STATUS, state-transfer and recovery messages, which the Diagram tab does
+  /// not show.
   init?(_ message: Message, in replicationProtocol: ReplicationProtocol) {
     switch (message, message.kind.role(in: replicationProtocol), message.view, message.sequence) {
     case (.request(let request), _, _, _): self = .request(request.client, request.timestamp)
     case (.reply(let reply), _, _, _): self = .request(reply.client, reply.timestamp)
     case (.read(let read), _, _, _): self = .request(read.request.client, read.request.timestamp)
-    // A DECIDED names no view, so it joins the latest diagram of its sequence number, as a CHECKPOINT does.
+    // A DECIDED message (a forwarded committed batch) has no view. Like a CHECKPOINT, it joins the
+    // latest diagram of its sequence number.
     case (.decided(let decided), _, _, _): self = .checkpoint(decided.sequence)
     case (.checkpoint, _, _, let n?): self = .checkpoint(n)
     case (_, .move, _, _): return nil

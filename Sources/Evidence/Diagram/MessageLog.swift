@@ -5,10 +5,10 @@ package import Simulation
 /// built.
 ///
 /// The log is a cache: its results depend only on the history's current step, not on how that step
-/// was reached. A complete log, which a ``DiagramSource`` fills, keeps a whole range of steps
-/// instead.
+/// was reached. For exports, a ``DiagramSource`` fills a log that keeps all messages instead (see
+/// `isComplete`).
 package struct MessageLog: Sendable {
-  /// One copy of a message.
+  /// A message to one recipient, with the history of its delivery.
   struct Record: Sendable {
     /// The delivery state of the message copy, valid from `step` on.
     struct State: Sendable {
@@ -30,11 +30,11 @@ package struct MessageLog: Sendable {
     let to: Principal
     let step: Int
     let sendTime: Instant
-    /// The diagram that the message belongs to; nil for background messages, which only a complete
-    /// log keeps.
+    /// The diagram that the message belongs to; nil for background messages such as STATUS, which
+    /// are kept only for exports.
     let subject: MessageDiagram.Subject?
-    /// Whether a resend timer or a STATUS caused the message; in a complete log, heartbeats count
-    /// too.
+    /// Whether a resend timer or a STATUS caused the message; in a log for export, heartbeats count
+    /// as resends too.
     let isResend: Bool
     var states: [State]
 
@@ -58,8 +58,8 @@ package struct MessageLog: Sendable {
   /// The sequence number at which an invariant was violated, by step.
   private var violations: [Int: SequenceNumber] = [:]
 
-  /// Whether the log keeps every message and verdict, as exports require; the on-screen log keeps
-  /// fewer.
+  /// Whether the log keeps every message and its outcome, as exports require; the log for the
+  /// screen keeps only a subset.
   private(set) var isComplete: Bool = false
 
   package init() {}
@@ -71,7 +71,7 @@ package struct MessageLog: Sendable {
     return log
   }
 
-  /// Adds the events of one step to a complete log.
+  /// Adds the events of one step to a log that keeps all messages.
   mutating func append(
     _ events: [TraceEvent], at step: Int, in replicationProtocol: ReplicationProtocol
   ) {
@@ -79,8 +79,8 @@ package struct MessageLog: Sendable {
     add(events, replicationProtocol)
   }
 
-  /// Returns each state of message copy `id` with the step at which it began; empty if the copy is
-  /// not in the log.
+  /// Returns each delivery state of the message with this ID, and the step at which it began; empty
+  /// for an unknown ID.
   package func states(of id: Int) -> [(step: Int, arrow: MessageDiagram.Arrow)] {
     guard let index = recordIndex(of: id) else { return [] }
     return records[index].states.map { ($0.step, records[index].arrow(in: $0)) }
@@ -92,8 +92,8 @@ package struct MessageLog: Sendable {
   /// Updates the log to the current step of `history`.
   package mutating func follow(_ history: History) {
     step = history.step
-    // The log keeps one to two windows of steps. A request takes about 2n² steps in PBFT, and 3n in
-    // the other protocols.
+    // The log covers between `windowStepCount` steps and twice as many. A request takes about 2n²
+    // steps in PBFT, and 3n in the other protocols.
     let count: Int = history.world.settings.machineCount
     let window: Int =
       history.world.supports(.certificates) ? max(16 * count * count, 512) : 64 * count
@@ -114,14 +114,16 @@ package struct MessageLog: Sendable {
     coveredSteps = firstStep..<max(coveredSteps.upperBound, step + 1)
   }
 
-  /// Returns the cost of a request so far, or nil if the request began before the steps that the
-  /// log covers.
+  /// Returns the messages, message delays, signatures and MACs that a request has needed so far.
+  ///
+  /// The result is nil if the request began before the steps that the log covers.
   package func cost(of request: RequestName) -> RequestCost? {
     ledger.start(of: request) == nil ? nil : ledger.cost(of: request, upTo: step)
   }
 
-  /// Returns the sequence number at which `step` violated an invariant, preferring a violation of
-  /// agreement.
+  /// Returns the sequence number at which `step` violated an invariant.
+  ///
+  /// If there are several violations, one of agreement takes priority.
   package func violatedSequence(at step: Int) -> SequenceNumber? { violations[step] }
 
   private mutating func add(_ events: [TraceEvent], _ replicationProtocol: ReplicationProtocol) {

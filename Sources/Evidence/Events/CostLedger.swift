@@ -1,15 +1,18 @@
 internal import PBFT
 internal import Simulation
 
-/// The events from which the cost of each request is counted.
+/// The events from which the messages, message delays, signatures and MACs of each request are
+/// counted.
 struct CostLedger: Sendable {
-  /// One trace event, reduced to the fields needed to compute costs.
+  /// One trace event, reduced to the fields needed to count a request's messages and cryptographic
+  /// operations.
   struct Entry: Sendable {
     enum Action: Sendable {
       /// The client starts the request.
       case request
-      /// A node sends a message; `identity` is equal for identical messages, and nil if the sender
-      /// is not the author.
+      /// A node sends a message.
+      ///
+      /// `identity` is a hash of the message, or nil if the node only forwards it.
       case send(identity: Int32?, macCount: UInt8, reply: Reply.Kind?)
       /// The network duplicates the message with this ID.
       case duplicate(of: Int32)

@@ -1,9 +1,9 @@
 internal import PBFT
 public import Simulation
 
-/// The trace events of one rare kind, kept for the whole branch that led to the current step.
+/// The trace events of one infrequent kind, kept from the start of the run.
 ///
-/// ``History/recent`` holds only the latest events, whereas an archive can show which replica
+/// ``History/recentEvents`` holds only the latest events, whereas an archive can show which replica
 /// rejected a vote or requested a view a thousand steps ago. Callers update the archive before
 /// querying it; an update visits only new steps.
 public struct EventArchive: Sendable {
@@ -27,12 +27,14 @@ public struct EventArchive: Sendable {
   }
 
   public let subject: Subject
-  /// The archived events of all visited steps, in order; some may be later than the current step.
+  /// The events archived so far, in order; after a rewind, some may be later than the current step.
   public private(set) var traceEvents: [TraceEvent] = []
 
   private var cursor = HistoryCursor()
-  /// For an archive of `strayVotes`, the indices in ``traceEvents`` of each topic's events, which
-  /// avoid scanning a long run.
+  /// The indices in ``traceEvents`` for each sequence number or request, so that a query need not
+  /// scan a long run.
+  ///
+  /// Only an archive of `strayVotes` has this index.
   private var positions: [Topic: [Int]] = [:]
 
   enum Topic: Hashable, Sendable {
@@ -48,11 +50,10 @@ public struct EventArchive: Sendable {
     traceEvents[..<traceEvents.partitionPoint { $0.step > history.step }]
   }
 
-  /// Updates the archive from `history`, replaying at most `maxIntervals` snapshot intervals if a
-  /// limit is given.
+  /// Adds the events of the steps in `history` that the archive has not scanned yet.
   ///
-  /// One interval costs as much as one jump to a step, so the interface can catch up with a long
-  /// branch between frames.
+  /// `maxIntervals` limits how many intervals between snapshots are replayed, so that the interface
+  /// can spread the work over several frames. One interval takes as long as one jump to a step.
   public mutating func follow(_ history: History, atMost maxIntervals: Int? = nil) {
     let lastCommonStep = cursor.lastCommonStep(with: history)
     while let last = traceEvents.last, last.step > lastCommonStep {
@@ -72,7 +73,8 @@ public struct EventArchive: Sendable {
     self.cursor = cursor
   }
 
-  /// Returns the last visited step of the current branch, which may be later than the current step.
+  /// Returns the last step of the history's current branch that the archive has scanned; it may be
+  /// later than the current step.
   public func lastVisitedStep(of history: History) -> Int { cursor.lastCommonStep(with: history) }
 
   /// Returns the archived vote and reply events for `topics` up to `step`, in order.

@@ -3,8 +3,8 @@ package import Simulation
 
 /// Queries over the recent events that a history keeps in memory.
 extension History {
-  /// Returns the last index in ``recent`` below `end` whose step is a command or an event at
-  /// `node`.
+  /// Returns the index in ``recentEvents`` of the last step before `end` that ran a command or
+  /// happened at `node`.
   package func recentEvent(at node: Principal, before end: Int) -> Int? {
     recentEvents[..<end].lastIndex { event in
       guard let cause = event.first?.kind else { return false }

@@ -4,15 +4,16 @@ package import Simulation
 /// Identifies housekeeping steps, which change no protocol state: STATUS messages, resends, and
 /// deliveries to a crashed replica.
 extension History {
-  /// How many earlier steps are searched for the first copy of a request.
+  /// The number of earlier steps that are searched for a previous transmission of a message.
   private static let repeatWindow: Int = 255
 
   /// Whether the current step was housekeeping, such as a STATUS exchange that changed no protocol
   /// state.
   package var isAfterHousekeeping: Bool { isHousekeeping(step, recentEvents[...]) }
 
-  /// Returns the last of `steps` that is not housekeeping or that satisfies `isStop`, or else the
-  /// first of `steps`.
+  /// Returns the last of `steps` that affected the protocol or for which `isStop` returns true.
+  ///
+  /// If there is no such step, the result is the first of `steps`.
   package func lastSignificantStep(in steps: ClosedRange<Int>, isStop: (Int) -> Bool) -> Int {
     var events: ArraySlice<[TraceEvent]> = traceEvents(
       in: (steps.lowerBound - Self.repeatWindow)...steps.upperBound)[...]
@@ -41,7 +42,8 @@ extension History {
     }
   }
 
-  /// Whether a step resends a message whose last copy was lost, over a link that lets it through.
+  /// Whether a step resends a message whose previous transmission was lost, and the network does
+  /// not drop it again at once.
   private static func repairsLoss(
     _ event: [TraceEvent], after earlierSteps: ArraySlice<[TraceEvent]>
   )
@@ -61,7 +63,8 @@ extension History {
       guard let copy = AddressedContent(traceEvent.kind), resent.remove(copy) != nil else {
         continue
       }
-      // A resend to a crashed replica is lost again, unless that replica has asked for it.
+      // After a loss at a crashed replica, count the resend only if that replica asked for it;
+      // otherwise it would be lost again.
       if case .drop(_, _, _, _, let loss) = traceEvent.kind,
         loss != .crashed || event[0].kind.messageWithID?.message.author == copy.recipient
       {
@@ -77,7 +80,8 @@ extension History {
     for event in events.reversed() {
       switch event.first?.kind {
       case .receive(_, message, _, node, let result): return result.verdict != .refused
-      // A restarted replica has forgotten its pending requests, so earlier copies do not count.
+      // A restarted replica has forgotten its pending requests, so ignore what it received before
+      // the restart.
       case .command where event.contains { $0.kind.participant == node }: return false
       default: continue
       }

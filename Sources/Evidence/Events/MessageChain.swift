@@ -1,18 +1,21 @@
 internal import PBFT
 
-/// Counts the message delays of a request: each message is one delay deeper than the messages that
-/// its sender waited for.
+/// Counts the one-way message delays that a request takes.
 ///
-/// A message that merely arrived earlier adds nothing, so the count does not depend on latencies.
+/// The depth of a message is one more than the depth of the messages that its sender had to wait
+/// for. Other messages that happened to arrive earlier are ignored, so the count does not depend on
+/// latencies.
 struct MessageChain {
-  /// The depth of each message copy in message delays, from 1, keyed by ID.
+  /// The depth of each message, keyed by ID: the number of message delays from the client's request
+  /// up to and including this message.
   private var depths: [Int32: Int] = [:]
-  /// For each node and message kind, the depth of the first message received; for replies, the
-  /// greatest depth.
+  /// The depth, in message delays, of the first message of each kind that each node received; for
+  /// replies, the greatest depth.
   private var receivedDepths: [Principal: [Message.Kind: Int]] = [:]
-  /// The greatest depth of a reply that has been sent, whether or not it arrived.
+  /// The greatest depth, in message delays, of any reply sent so far, whether or not it arrived.
   private var deepestReply: Int = 0
-  /// The step and depth of the most recently received REQUEST or READ.
+  /// The arrival step of the most recently received REQUEST or READ, and its depth in message
+  /// delays.
   private var lastRequest: (step: Int32, depth: Int)?
 
   /// Returns the number of message delays from the request to the replies that `client` has
@@ -36,8 +39,8 @@ struct MessageChain {
     }
   }
 
-  /// Returns the depth of the messages that the sender had to receive before sending `entry` (§4.1,
-  /// §4.2, §5.1).
+  /// Returns the depth, in message delays, of the messages that the sender needed before it could
+  /// send `entry` (§4.1, §4.2, §5.1).
   private func awaitedDepth(by entry: CostLedger.Entry, isRelayed: Bool, _ reply: Reply.Kind?)
     -> Int
   {
@@ -45,7 +48,8 @@ struct MessageChain {
     // A client that retries has first waited for replies, even if they were all lost.
     if case .client = entry.node { return depthsAtSender[.reply] ?? deepestReply }
     let requestDepth: Int? = lastRequest.flatMap { $0.step == entry.step ? $0.depth : nil }
-    // A relayed request follows the message that has just arrived.
+    // A replica that relays a request has waited only for the request that it received in this
+    // step.
     if entry.kind == .request, let requestDepth { return requestDepth }
     let prerequisiteKinds: [Message.Kind] =
       switch (entry.kind, reply) {
@@ -57,7 +61,8 @@ struct MessageChain {
       default: [.request]
       }
     let prerequisiteDepth: Int = prerequisiteKinds.compactMap { depthsAtSender[$0] }.first ?? 0
-    // A reply from the last-reply table needs both the repeated request and the execution.
+    // Resending a cached reply requires both the execution and the client's retransmission, so use
+    // the greater depth.
     return entry.kind == .reply ? max(prerequisiteDepth, requestDepth ?? 0) : prerequisiteDepth
   }
 }

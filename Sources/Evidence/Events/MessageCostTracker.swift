@@ -14,11 +14,10 @@ public struct MessageCostTracker: Sendable {
 
   public init() {}
 
-  /// Updates the counts from `history`, replaying at most `maxIntervals` snapshot intervals if a
-  /// limit is given.
+  /// Counts the messages of the steps in `history` that the tracker has not scanned yet.
   ///
-  /// One interval costs as much as one jump to a step, so the interface can catch up with a long
-  /// branch between frames.
+  /// `maxIntervals` limits how many intervals between snapshots are replayed, so that the interface
+  /// can spread the work over several frames. One interval takes as long as one jump to a step.
   public mutating func follow(_ history: History, atMost maxIntervals: Int? = nil) {
     ledger.forget(after: cursor.lastCommonStep(with: history))
     var cursor = cursor
@@ -26,10 +25,11 @@ public struct MessageCostTracker: Sendable {
     self.cursor = cursor
   }
 
-  /// Returns the last visited step of the current branch, which may be later than the current step.
+  /// Returns the last step of the history's current branch that the tracker has scanned; it may be
+  /// later than the current step.
   public func lastVisitedStep(of history: History) -> Int { cursor.lastCommonStep(with: history) }
 
-  /// Returns the numbers of messages sent for a request up to `step` of the tracked branch.
+  /// Returns the number of messages of each kind that were sent for a request up to `step`.
   public func cost(of request: RequestName, upTo step: Int) -> Cost {
     fullCost(of: request, upTo: step).messages
   }
@@ -55,7 +55,7 @@ public struct Cost: Hashable, Sendable {
 
   init() {}
 
-  /// Creates the cost of one request in a run without faults.
+  /// Creates the message counts of one request in a run without faults.
   ///
   /// The client sends the request to the primary, which proposes it to all backups. Each backup
   /// multicasts a PREPARE and every replica a COMMIT (§4.2), and every replica replies (§4.1).

@@ -22,7 +22,8 @@ public struct RequestCost: Hashable, Sendable {
   /// The number of message delays between the client's first message and the replies that it
   /// accepted (§5.1).
   ///
-  /// Waiting for a timer adds nothing, but lost replies count. The value is nil until the client
-  /// accepts a result, and if a view change intervened.
+  /// Time spent waiting for a timer is not counted, but the delay of a lost reply is. The value is
+  /// nil before the client accepts a result, and stays nil if a view change interrupted the
+  /// request.
   public internal(set) var messageDelays: Int?
 }

@@ -4,9 +4,10 @@ package import Simulation
 /// A count of the CHECKPOINT messages that a replica holds for one sequence number (§4.3).
 package struct CheckpointTally: Hashable, Sendable {
   package let sequence: SequenceNumber
-  /// The matching CHECKPOINTs and the number needed for stability.
+  /// The number of matching CHECKPOINTs, and the number needed to make the checkpoint stable.
   ///
-  /// They must match the replica's own digest or, if it has none, the most common digest.
+  /// A CHECKPOINT matches if it has the replica's own state digest or, if the replica has none yet,
+  /// the most common digest.
   package let tally: QuorumTally
   /// The number of CHECKPOINTs with a different digest.
   package let conflictingCount: Int

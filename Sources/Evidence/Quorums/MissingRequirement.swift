@@ -3,7 +3,8 @@ package import Simulation
 
 /// What a replica still needs to execute a sequence number and make its checkpoint stable.
 package enum MissingRequirement: Hashable, Sendable {
-  /// The replica is not in the given membership, which is responsible for the sequence number.
+  /// The replica does not belong to the given membership, which is the group that orders this
+  /// sequence number.
   case notMember(Membership)
   /// The replica is fetching the state of this checkpoint.
   case state(SequenceNumber)
@@ -29,7 +30,9 @@ package enum MissingRequirement: Hashable, Sendable {
 }
 
 extension World {
-  /// Returns the replica that a column shows, or its twin (second instance) for a twin's column.
+  /// Returns the state of the replica in a column of the quorum table.
+  ///
+  /// If a Byzantine replica runs as two copies, the second copy (its twin) has its own column.
   package func replicaState(of column: QuorumColumn) -> Replica? {
     let original: Replica? = pbft(column.replica)
     return column.isTwin ? twin(of: column.replica) ?? original : original

@@ -4,7 +4,8 @@ package import Simulation
 /// Why a vote has not arrived, as far as the state of its sender shows.
 package enum MissingVoteCause: Hashable, Sendable {
   case crashed, misbehaves
-  /// The recipient runs as two copies, and the sender is connected only to the other copy.
+  /// The recipient is a Byzantine replica that runs as two copies, and the sender is connected only
+  /// to the other copy.
   case talksToOtherCopy
   /// The sender accepted this digest, which differs from the recipient's.
   case accepted(Digest)
@@ -19,12 +20,12 @@ package enum MissingVoteCause: Hashable, Sendable {
 }
 
 extension QuorumTable {
-  /// Returns the reason why the column's replica lacks a sender's vote; `isSent` comes from the
-  /// vote's ``VoteStatus``.
+  /// Returns why the replica in `column` lacks a vote; `isSent` says whether the sender has already
+  /// sent that vote.
   package func missingVoteCause(
     of voteStatus: VoteStatus, isSent: Bool, in column: QuorumColumn, _ world: World
   ) -> MissingVoteCause {
-    // If the sender runs as two copies, use the copy that is connected to this recipient.
+    // If the sender runs as two copies (twins), use the copy that is connected to this recipient.
     let isTwin =
       voteStatus.isOwn
       ? column.isTwin
@@ -57,7 +58,8 @@ extension QuorumTable {
 }
 
 extension QuorumColumn {
-  /// Whether the vote belongs to a later view than this column, and is not buffered for that view.
+  /// Whether the vote is for a view that this column's replica has not entered, and the replica has
+  /// not buffered the vote.
   package func isLeftBehind(by voteStatus: VoteStatus) -> Bool {
     guard let view = voteStatus.view, view > self.view else { return false }
     return voteStatus.state != .later && voteStatus.kind != .checkpoint

@@ -9,14 +9,15 @@ public struct QuorumTable: Hashable, Sendable {
   public let sequence: SequenceNumber
   /// The first checkpoint at or above `sequence` (§4.3).
   public let checkpoint: SequenceNumber
-  /// A column for each replica, then one for each twin (the second instance of a Byzantine
-  /// replica).
+  /// A column for each replica, followed by a second column for each Byzantine replica that runs as
+  /// two copies (twins).
   public let columns: [QuorumColumn]
   public let proposals: QuorumBlock
   public let prepares: QuorumBlock
   public let commits: QuorumBlock
   public let checkpoints: QuorumBlock
-  /// The replies to the requests of the sequence number, then those to each client's latest READ.
+  /// A row of replies for each request at this sequence number, followed by a row for each client's
+  /// latest READ.
   public let replies: [ReplyRow]
   /// Every digest seen for the sequence number, sorted by request label (A, B, …), with unlabelled
   /// digests last.
@@ -51,7 +52,8 @@ public struct QuorumTable: Hashable, Sendable {
     let builder = QuorumTableBuilder(sequence, world, strays)
     self.sequence = sequence
     checkpoint = builder.checkpoint
-    // A twin has its own log and receives different messages, so it gets its own column.
+    // The second copy of a replica that runs twice (its twin) has its own log and messages, so it
+    // gets its own column.
     let receivers: [Replica] = Array(world.pbftReplicas)
     let twins = receivers.compactMap { world.twin(of: $0.id) }
     let twinBuilders = twins.map { QuorumTableBuilder(sequence, world, strays, toTwin: $0.id) }
@@ -125,8 +127,8 @@ public struct QuorumTable: Hashable, Sendable {
     return usedSequences.first { $0 > executed } ?? usedSequences.last ?? SequenceNumber(1)
   }
 
-  /// Returns the sequence numbers that a table can show, from the lowest h to the highest number in
-  /// any log.
+  /// Returns the sequence numbers that a table can show, from the lowest low watermark to the
+  /// highest sequence number in any log.
   public static func sequenceNumbers(in world: World) -> [SequenceNumber] {
     var usedSequences: [SequenceNumber] = []
     for replica in world.pbftReplicas + world.pbftReplicas.compactMap({ world.twin(of: $0.id) }) {
@@ -140,7 +142,8 @@ public struct QuorumTable: Hashable, Sendable {
     }
     usedSequences.sort()
     let low = usedSequences[0].number
-    // Include unused numbers in gaps too, except the gap before a forged number far ahead.
+    // List every sequence number in the range, used or not. Forged ones far ahead are listed
+    // individually, without the gap before them.
     let last = usedSequences.last { $0.number <= low + 8_000 }?.number ?? low
     return (low...last).map { SequenceNumber($0) }
       + usedSequences.filter { $0.number > last }.reduce(into: []) { numbers, n in

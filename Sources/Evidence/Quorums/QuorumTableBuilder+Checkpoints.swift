@@ -10,7 +10,8 @@ extension QuorumTableBuilder {
       guard proof.sequence == checkpoint,
         let vote = proof.checkpoints.first(where: { $0.replica == voteStatus.sender })
       else {
-        // The stable proof keeps only the CHECKPOINTs that it needs; the others are discarded.
+        // The proof of a stable checkpoint keeps only the CHECKPOINTs that it needs; the others are
+        // discarded.
         voteStatus.state = .discarded
         return
       }

@@ -9,7 +9,7 @@ struct QuorumTableBuilder {
   /// The settings for the membership that is responsible for the sequence number and its
   /// checkpoint.
   private let settings: Settings
-  /// The replica whose twin (second instance) is the recipient; nil if the recipients are the
+  /// The replica whose second copy (its twin) receives the votes; nil if the recipients are the
   /// ordinary replicas.
   private let twin: ReplicaID?
   /// The messages in flight to the recipients: votes for the sequence number or its checkpoint, and
@@ -17,8 +17,9 @@ struct QuorumTableBuilder {
   let inFlight: [Envelope]
   /// The rejected or lost votes for the sequence number or its checkpoint, in order.
   private let uncountedVotes: [UncountedVote]
-  /// The indices in `inFlight` for each route; used only for lookup, so dictionary order does not
-  /// matter.
+  /// The indices in `inFlight`, grouped by message kind, sender and recipient.
+  ///
+  /// The dictionary is never iterated, so its order does not matter.
   private var inFlightIndices: [Route: [Int]] = [:]
   private var uncountedVoteIndices: [Route: [Int]] = [:]
   /// The replies that were received, rejected or lost.
@@ -56,8 +57,8 @@ struct QuorumTableBuilder {
     self.world = world
     let checkpoint = Self.checkpoint(of: sequence, in: world)
     self.checkpoint = checkpoint
-    // A sequence number and its checkpoint are in the same epoch, because every epoch ends with a
-    // checkpoint.
+    // The same members handle a sequence number and its checkpoint, because membership changes only
+    // at a checkpoint.
     settings = world.settings(at: sequence)
     func isRelevant(_ message: Message) -> Bool {
       switch message.kind {
@@ -112,7 +113,7 @@ struct QuorumTableBuilder {
     where result.verdict == .refused || isReply && result.verdict == .nothingNew:
       state = .copy(status)
     case .judged(let result) where isReply && result.verdict == .accepted: state = .counts(1)
-    // Any other vote is in flight, or is or has been in the log.
+    // Skip all other votes: they are still in flight, or the recipient has logged them.
     default: return nil
     }
     return UncountedVote(message: event.message, to: event.to, state: state, time: event.time)

@@ -1,11 +1,12 @@
 package import PBFT
 
-/// The replies that bring a client closest to accepting a result, and the rule that it counts them by (§4.1, §5.1).
+/// The group of matching replies that is closest to a quorum at a client, with the rule that sets
+/// the quorum's size (§4.1, §5.1).
 package struct ReplyCount: Hashable, Sendable {
   package let rule: Rule
   package let replies: [Reply]
   package let need: Int
-  /// The cluster as the client knows it, which may be that of an earlier epoch.
+  /// The cluster as the client knows it, which may be out of date after a reconfiguration.
   package let cluster: Cluster
 
   /// Whether there are enough replies, but none of them holds the result itself (§5.1).

@@ -2,7 +2,7 @@ public import PBFT
 
 /// The kinds of vote cast for a sequence number, in protocol order (§4.2, §4.3).
 public enum VoteKind: Hashable, Sendable, CaseIterable {
-  /// The primary's PRE-PREPARE, which is its vote for what it proposes.
+  /// The primary's PRE-PREPARE, which also serves as the primary's vote.
   case prePrepare
   case prepare
   case commit

@@ -13,7 +13,7 @@ public struct VoteStatus: Hashable, Sendable {
   /// The digest that the vote is for, if known.
   public internal(set) var digest: Digest?
   public internal(set) var view: View?
-  /// A second vote from the same sender for another digest, and the rule result that rejected it.
+  /// A second vote from the same sender for another digest, with the reason for its rejection.
   public internal(set) var conflictingVote: ConflictingVote?
   /// Whether the vote counts but arrived after the quorum was complete (§4.2).
   package internal(set) var isSurplus = false
@@ -38,14 +38,15 @@ public struct VoteStatus: Hashable, Sendable {
     case otherDigest
     /// The vote is stored, but the recipient lacks the matching PRE-PREPARE or checkpoint.
     ///
-    /// A PRE-PREPARE is in this state until other backups vouch for its requests.
+    /// A PRE-PREPARE whose requests the recipient cannot authenticate is also in this state, until
+    /// other backups vouch for the requests.
     case early
     /// The vote is buffered until the recipient enters the vote's view.
     case later
     /// The recipient has the proposal, but not its requests.
     case withoutRequests
-    /// The recipient has not stored the vote; the value is the delivery status of its most relevant
-    /// message copy.
+    /// The recipient has not stored the vote; the value says whether the message is in flight, was
+    /// lost or was rejected.
     case copy(DeliveryStatus)
     /// The vote has not arrived; `isSent` says whether its sender has sent it.
     case absent(isSent: Bool)
@@ -85,7 +86,7 @@ public struct QuorumColumn: Hashable, Sendable {
   public let replica: ReplicaID
   /// Whether the replica is in the membership that is responsible for the sequence number.
   package let isMember: Bool
-  /// Whether the column shows the replica's twin, a second instance with the same identity.
+  /// Whether the column shows the second copy (the twin) of a Byzantine replica that runs twice.
   package let isTwin: Bool
   /// The view that the replica last entered, to which its logged votes belong.
   public let view: View
@@ -109,7 +110,7 @@ public struct QuorumColumn: Hashable, Sendable {
 }
 
 extension QuorumColumn {
-  /// The column heading, such as `R3`, or `R3'` for that replica's twin.
+  /// The column heading, such as `R3`, or `R3'` for the second copy of a replica that runs twice.
   package var name: String { "\(replica)\(isTwin ? "'" : "")" }
 
   /// Returns how many votes of a kind count at this replica, and how many are needed.
@@ -131,8 +132,7 @@ public struct QuorumBlock: Hashable, Sendable {
 
   public struct Row: Hashable, Sendable {
     public let sender: ReplicaID
-    /// The vote's status at each recipient, in the order of the columns: the replicas, then any
-    /// twins.
+    /// The vote's status at each recipient, in the order of ``QuorumTable/columns``.
     public let statuses: [VoteStatus]
   }
 }
@@ -142,8 +142,8 @@ public struct ReplyRow: Hashable, Sendable {
   public let request: RequestName
   /// The status of each replica's reply.
   public let statuses: [VoteStatus]
-  /// The result that each replica returned; nil if unknown, or if a digest reply matches no full
-  /// result.
+  /// The result that each replica returned; nil if unknown, or if the replica sent only a digest
+  /// that matches no known result.
   public let results: [String?]
   public let tally: QuorumTally
   public let isAccepted: Bool
@@ -151,6 +151,7 @@ public struct ReplyRow: Hashable, Sendable {
   package var isRead: Bool = false
   /// The reply of each replica, where that is known.
   package var replies: [Reply?] = []
-  /// Which replies count, and by which rule; nil unless the cluster uses an optimisation of section 5.
+  /// The replies that count towards the client's quorum; nil unless the cluster uses an
+  /// optimisation of §5.
   package var count: ReplyCount?
 }

@@ -7,7 +7,7 @@ package import Simulation
 /// even for messages sent earlier.
 package struct SequenceDiagramChunk: Sendable {
   package let firstStep: Int
-  /// The last step that has been visited.
+  /// The last step whose events have been added to this chunk.
   package private(set) var lastStep: Int
   /// The rows for messages and events, in chronological order.
   package private(set) var diagramRows: [SequenceDiagramRow] = []
@@ -20,7 +20,7 @@ package struct SequenceDiagramChunk: Sendable {
   /// The delivery events that followed the sending of each message copy, keyed by its ID.
   private var deliveryEvents: [Int: [DeliveryEvent]] = [:]
   private var laterVerdicts: [DeliveryEvent] = []
-  /// The IDs of the copies that arrived after a copy sent later on the same link.
+  /// The IDs of the messages that were overtaken by a later message on the same link.
   private var overtakenIDs: Set<Int> = []
   /// The highest message ID that has arrived over each link.
   private var highestArrivedID: [Link: Int] = [:]
@@ -59,7 +59,7 @@ package struct SequenceDiagramChunk: Sendable {
         add(copy, of: event.message, from: from, traceEvent, after: start)
         continue
       case .statusChanged(.lost(.withheld)) where !isAlteredByUser:
-        // A withheld copy has no send event, so its row is added here.
+        // A message that its faulty sender withheld has no send event, so its row is added here.
         add(copy, of: event.message, from: from, traceEvent, after: start)
       case .statusChanged(.judged):
         let link: Link = Link(from: from, to: event.to)
@@ -82,7 +82,8 @@ package struct SequenceDiagramChunk: Sendable {
     _ copy: SequenceDiagramRow.Copy, of message: Message, from: Principal, _ traceEvent: TraceEvent,
     after start: Int
   ) {
-    // The copies of one broadcast share a row; a second copy to the same recipient gets its own.
+    // All recipients of one multicast share a row; sending the message to a recipient a second time
+    // starts a new row.
     let index = diagramRows.indices[start...].last {
       guard case .message(let other) = diagramRows[$0].content, diagramRows[$0].from == from else {
         return false
@@ -130,7 +131,8 @@ package struct SequenceDiagramChunk: Sendable {
 
   // MARK: Queries
 
-  /// Whether this chunk records a final status for message copy `id` at or before `step`.
+  /// Whether this chunk shows that the delivery status of message `id` became final at or before
+  /// `step`.
   package func hasFinalStatus(for id: Int, upTo step: Int) -> Bool {
     guard let last = deliveryEvents[id]?.last, last.step <= step else { return false }
     var state: DeliveryState = DeliveryState()
@@ -138,7 +140,8 @@ package struct SequenceDiagramChunk: Sendable {
     return state.isFinal
   }
 
-  /// Updates `outcome` with this chunk's events for a message copy, up to `step`.
+  /// Updates `outcome` with this chunk's delivery events for one message and recipient, up to
+  /// `step`.
   package func applyEvents(
     for copy: SequenceDiagramRow.Copy, of diagramRow: SequenceDiagramRow, upTo step: Int,
     to outcome: inout DeliveryOutcome

@@ -5,7 +5,7 @@ package import Simulation
 package struct SequenceDiagramRow: Sendable {
   package enum Content: Sendable {
     case message(Message)
-    /// A duplicate that the network made of the message copy with this ID.
+    /// A duplicate made by the network; `of` is the ID of the original message.
     case duplicate(Message, of: Int)
     indirect case event(TraceEvent.Kind)
     /// Consecutive STATUS messages and their answers, collapsed into one row.
@@ -40,7 +40,8 @@ package struct SequenceDiagramRow: Sendable {
   }
 }
 
-/// The position of a row in its branch: the step, and its index among the rows of that step.
+/// The position of a row in a sequence diagram: its step, and its index among the rows of that
+/// step.
 package struct SequenceDiagramIndex: Hashable, Comparable, Sendable {
   package let step: Int
   package let index: Int
@@ -52,7 +53,8 @@ package struct SequenceDiagramIndex: Hashable, Comparable, Sendable {
   }
 }
 
-/// What a sequence diagram shows of a message copy at a given step.
+/// The delivery outcome that a sequence diagram shows for one message and recipient at a given
+/// step.
 package struct DeliveryOutcome: Hashable, Sendable {
   package var state: DeliveryState = DeliveryState()
   /// Whether a message sent later on the same link arrived before this one.
@@ -67,6 +69,7 @@ package struct DeliveryOutcome: Hashable, Sendable {
 }
 
 extension TraceEvent.Kind {
-  /// Whether the event happened at a twin, the second instance of a Byzantine replica.
+  /// Whether the event happened at the second copy (the twin) of a Byzantine replica that runs
+  /// twice.
   package var isAtTwin: Bool { if case .ofTwin = self { true } else { false } }
 }

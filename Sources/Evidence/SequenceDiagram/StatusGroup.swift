@@ -3,14 +3,15 @@ package import Simulation
 
 /// Consecutive STATUS messages and their answers, collapsed into one line.
 ///
-/// They recur for as long as any replica lacks something, and mostly repeat what all replicas know.
+/// A replica sends STATUS to ask for messages that it missed. These exchanges recur until it has
+/// caught up, and seldom carry new information.
 package struct StatusGroup: Hashable, Sendable {
   /// The role of a row in a STATUS exchange.
   package enum Role: UInt8, Hashable, Sendable {
     /// The expiry of the resend timer, which triggers a STATUS.
     case timer
     case status
-    /// A message that is sent because a STATUS showed that its sender lacks it.
+    /// A message sent to a replica whose STATUS showed that it lacks the message.
     case answer
   }
 
@@ -58,11 +59,9 @@ package struct StatusGroup: Hashable, Sendable {
 }
 
 extension StatusGroup.Role {
-  /// Classifies a diagram row by its relation to STATUS messages; nil if it has none.
+  /// Determines a diagram row's role in a STATUS exchange; nil if the row is not part of one.
   ///
-  /// - Parameters:
-  ///   - diagramRow: The row to classify.
-  ///   - isAnswer: Whether a STATUS that arrived caused the row.
+  /// `isAnswer` says whether the row's step was triggered by receiving a STATUS.
   init?(_ diagramRow: SequenceDiagramRow, _ isAnswer: Bool) {
     switch diagramRow.content {
     case .event(.timerFired(_, .resend)): self = .timer
@@ -74,9 +73,10 @@ extension StatusGroup.Role {
 }
 
 extension StatusGroup {
-  /// Creates a group of one trace event; fails if the event is not part of a STATUS exchange.
+  /// Creates a group from one trace event; fails if the event is not part of a STATUS exchange.
   ///
-  /// An answer that was accepted has changed the state, so it is not grouped.
+  /// It also fails for an answer that the recipient accepted, because such an answer changes the
+  /// recipient's state.
   package init?(_ traceEvent: TraceEvent, in answerIDs: Set<Int>) {
     let role: Role
     let sender: Principal
@@ -96,7 +96,7 @@ extension StatusGroup {
 }
 
 extension [SequenceDiagramRow] {
-  /// The rows, with each run of rows about STATUS messages folded into one.
+  /// The rows, with consecutive rows of STATUS exchanges collapsed into one.
   package var withStatusFolded: [SequenceDiagramRow] {
     var folded: [SequenceDiagramRow] = []
     for diagramRow in self {
@@ -117,8 +117,8 @@ extension [SequenceDiagramRow] {
 }
 
 extension SequenceDiagramRow {
-  /// The row as a group that can be merged with its neighbours; nil if the row is not part of a
-  /// STATUS exchange.
+  /// A `StatusGroup` for this row alone, ready to merge with adjacent rows; nil if the row is not
+  /// part of a STATUS exchange.
   fileprivate var statusGroup: StatusGroup? {
     if case .folded(let group) = content { return group }
     guard let statusRole else { return nil }

@@ -4,7 +4,7 @@ package import Simulation
 
 /// The progress of one replica on one sequence number, in any protocol.
 package struct SequenceProgress: Hashable, Sendable {
-  /// A detail of a replica's progress that its phase does not convey.
+  /// Extra information about a replica's progress on a sequence number, beyond its phase.
   package enum Remark: Hashable, Sendable {
     /// Votes arrived before the proposal.
     case earlyVotes(Int)
@@ -29,7 +29,8 @@ package struct SequenceProgress: Hashable, Sendable {
     /// The replica holds a PRE-PREPARE with a request whose MAC it cannot verify; `votes` counts
     /// the PREPAREs that vouch for the request.
     case unverified
-    /// The replica executed the request because f + 1 replicas sent DECIDED.
+    /// The replica executed the request because f + 1 replicas reported it as committed, in DECIDED
+    /// messages.
     case forwarded
   }
 
@@ -40,8 +41,10 @@ package struct SequenceProgress: Hashable, Sendable {
   /// The votes collected towards the next phase; nil if this replica is not counting votes.
   package var votes: VoteCount?
   package var remark: Remark?
-  /// The view or ballot in which the replica reached `phase`, if the request is uncommitted and the
-  /// replica has moved to a later view.
+  /// The view or Paxos ballot in which the replica reached `phase`.
+  ///
+  /// The value is nil unless the request is uncommitted and the replica has since moved to a later
+  /// view.
   package var earlierView: View?
 }
 
@@ -62,7 +65,7 @@ extension World {
     return progress
   }
 
-  /// Returns the progress of a PBFT replica, or of its twin, on sequence number `n`.
+  /// Returns the progress of a PBFT replica on sequence number `n`.
   package func progress(of n: SequenceNumber, at replica: Replica) -> SequenceProgress {
     let slot: SlotSummary = slotSummary(of: n, at: replica)
     var progress: SequenceProgress = SequenceProgress(sequence: n, digest: slot.digest)
@@ -137,7 +140,8 @@ extension World {
     return progress
   }
 
-  /// The view of a VR log or the ballot of a Multi-Paxos entry, if the replica has moved to a later one.
+  /// Returns the VR view or Multi-Paxos ballot that the log entry for `n` dates from; nil unless
+  /// the replica has moved to a later one.
   private func earlierView(of n: SequenceNumber, at id: ReplicaID) -> View? {
     if let replica = viewstamped(id), replica.status == .viewChange,
       replica.lastNormalView < replica.view
@@ -150,8 +154,9 @@ extension World {
     return nil
   }
 
-  /// Whether a faulty primary has logged a batch without ever sending it in a PRE-PREPARE, so that
-  /// the batch has no label (A, B, …).
+  /// Whether a faulty primary has logged a batch without ever sending it in a PRE-PREPARE.
+  ///
+  /// Such a batch can be recognised because it has not been given a display letter (A, B, …).
   private func hasUnsentProposal(at n: SequenceNumber, _ id: ReplicaID) -> Bool {
     guard isFaulty(id), let prePrepare = pbft(id)?.log[n]?.prePrepare, prePrepare.replica == id
     else {
@@ -164,8 +169,8 @@ extension World {
   private func isProposalWithheld(at n: SequenceNumber, by id: ReplicaID) -> Bool {
     guard isFaulty(id), leads(id), let view = viewStatus(of: id)?.view,
       machines.allSatisfy({ $0 == id || digest(at: n, of: $0) == nil }),
-      // NEW-VIEW and START-VIEW carry proposals, but have no sequence number for the filter below
-      // to match.
+      // Check NEW-VIEW and START-VIEW separately: they carry proposals, but the filter by sequence
+      // number below would miss them.
       !inFlight.contains(where: { $0.message.kind == .newView || $0.message.kind == .startView })
     else { return false }
     let proposals: MessageFilter = MessageFilter(views: view...view, numbers: n...n)
@@ -174,8 +179,8 @@ extension World {
 }
 
 extension Replica {
-  /// Returns the PRE-PREPARE for `n` that the replica is buffering until other backups vouch for
-  /// its requests.
+  /// Returns the buffered PRE-PREPARE for `n` whose requests the replica cannot authenticate until
+  /// other backups vouch for them.
   package func unverifiedProposal(at n: SequenceNumber) -> UnverifiedProposal? {
     unverifiedProposals.first { $0.prePrepare.sequence == n }
   }
@@ -185,7 +190,8 @@ extension Replica {
     pendingReads.contains { RequestName($0.request) == name }
   }
 
-  /// The sequence numbers above h that the replica executed because of DECIDED messages.
+  /// The sequence numbers above h that the replica executed because others reported them as
+  /// committed, in DECIDED messages.
   package var forwardedSequences: [SequenceNumber] {
     guard settings.forwardsDecisions else { return [] }
     let first: Int = max(low.number, lastExecuted.number - settings.logSize) + 1
@@ -193,6 +199,6 @@ extension Replica {
       .filter(wasForwarded)
   }
 
-  /// The number of the key under which the replica accepts MACs from other replicas.
+  /// The number that identifies the replica's current session key for incoming MACs.
   package var currentKeyNumber: Int { keyCounter % Authenticator.keyCount }
 }

@@ -50,10 +50,10 @@ package struct SlotSummary: Hashable, Sendable {
 }
 
 extension World {
-  /// Summarises the log slot for sequence number `n` at a replica or its twin.
+  /// Summarises the log slot for sequence number `n` at a replica.
   package func slotSummary(of n: SequenceNumber, at replica: Replica) -> SlotSummary {
-    // Logged votes belong to the replica's own epoch, even if a different membership will decide
-    // this sequence number.
+    // Count logged votes against the replica's current membership, even if a different membership
+    // will order this sequence number.
     SlotSummary(n, replica.log[n], replica.log[n] == nil ? settings(at: n) : replica.settings)
   }
 

@@ -26,7 +26,7 @@ extension World {
     if let replica = paxos(id) {
       return VoteCount(.promise, have: replica.promises.count, need: settings.needs.newView)
     }
-    // In VR only the new primary collects logs (VRR 4.2).
+    // In Viewstamped Replication, only the new primary collects the replicas' logs (VRR 4.2).
     guard let replica = viewstamped(id), replica.status == .viewChange, replica.isPrimary else {
       return nil
     }

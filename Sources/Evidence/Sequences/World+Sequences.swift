@@ -6,7 +6,7 @@ extension World {
   /// The highest sequence number that any replica holds or has executed; zero if there is none.
   package var lastSequence: SequenceNumber {
     let used: [SequenceNumber] = summaries.map { max($0.lastLoggedSequence, $0.lastExecuted) }
-    // After a view change a replica may hold nothing but a certificate.
+    // After a view change, a log slot may contain only a prepared certificate.
     let certified: [SequenceNumber] = pbftReplicas.compactMap {
       $0.log.slots.last { $0.certificate != nil }?.sequence
     }
@@ -24,7 +24,8 @@ extension World {
     return max(min(finished.next, lastSequence), SequenceNumber(1))
   }
 
-  /// A sequence number at which replicas have executed, hold, or are being sent different requests.
+  /// A sequence number on whose request the replicas disagree, in what they executed, logged or
+  /// were sent; nil if there is none.
   package var sequenceInConflict: SequenceNumber? {
     if let violation = gravestViolation, violation.invariant == .agreement {
       return violation.sequence
@@ -41,7 +42,7 @@ extension World {
       }
   }
 
-  /// The request that each client is waiting for, or else its last one.
+  /// Each client's outstanding request or, for an idle client, its last completed request.
   package var latestRequests: [RequestName] {
     clients.compactMap { client in
       client.outstanding.map { RequestName($0) }

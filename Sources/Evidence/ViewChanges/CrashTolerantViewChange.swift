@@ -33,7 +33,8 @@ struct CrashTolerantViewChange: Sendable {
       return
     }
     guard var status = event.status else { return }
-    // The message counts, although its quorum is not complete yet.
+    // Show the message as accepted: the verdict `notYet` means only that the quorum is still
+    // incomplete.
     if case .judged(let result) = status, result.verdict == .notYet {
       status = .judged(.accepted(result.rule, result.values))
     }

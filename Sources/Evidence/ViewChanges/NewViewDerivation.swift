@@ -8,14 +8,16 @@ package struct NewViewRow: Hashable, Sendable {
   /// The prepared certificates in V for this sequence number, highest view first, with the replicas
   /// that reported them.
   package let proofs: [Proof]
-  /// The proposal that follows from V; nil if there is none, as when a rule is disabled.
+  /// The proposal computed from the VIEW-CHANGEs in V; nil if they yield none, for example because
+  /// a protocol rule is disabled.
   package let computed: Selection.Row?
   /// The digest that the NEW-VIEW proposes; nil if it omits this sequence number or has not been
   /// sent.
   package let proposed: Digest?
   /// Whether a NEW-VIEW exists and its proposal differs from the one that follows from V.
   package let isWrong: Bool
-  /// With MACs: the claims in V for this sequence number, and their counts.
+  /// What the VIEW-CHANGEs in V claim was prepared at this sequence number; set only with MACs,
+  /// where claims replace certificates.
   package let claims: ClaimDecision.Row?
 
   package struct Proof: Hashable, Sendable {
@@ -25,13 +27,16 @@ package struct NewViewRow: Hashable, Sendable {
   }
 }
 
-/// How the set O follows from V, for a NEW-VIEW that was sent or for one that would be sent now.
+/// The computation of a NEW-VIEW's proposals (the set O) from its VIEW-CHANGEs (the set V).
+///
+/// If no NEW-VIEW has been sent yet, the computation uses the VIEW-CHANGEs collected so far.
 package struct NewViewDerivation: Sendable {
-  /// The set V.
+  /// The VIEW-CHANGEs on which the NEW-VIEW is based (the paper's set V).
   package let viewChanges: [ViewChange]
   /// The set O as computed from V; empty while ``isDecided`` is false.
   package let selection: Selection
-  /// With MACs: the result of the decision procedure over the claims in V.
+  /// The result of the procedure that chooses O when MACs are used and VIEW-CHANGEs carry no
+  /// certificates; nil with signatures.
   package let decision: ClaimDecision?
   /// Whether V determines O; with MACs, more VIEW-CHANGEs may be needed.
   package let isDecided: Bool

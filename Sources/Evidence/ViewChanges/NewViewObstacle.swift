@@ -4,21 +4,24 @@ public import PBFT
 public enum NewViewObstacle: Hashable, Sendable {
   /// Too few of the VIEW-CHANGEs have been acknowledged.
   case acknowledgements(have: Int, need: Int)
-  /// No checkpoint is both held by `holders` replicas and at or above the low watermarks of
-  /// `quorum` replicas.
+  /// No checkpoint qualifies as the start of the new view.
+  ///
+  /// At least `holders` replicas must have the checkpoint, and `quorum` replicas must have a low
+  /// watermark at or below it.
   case checkpoint(holders: Int, quorum: Int)
-  /// The claims in the VIEW-CHANGEs justify neither a request nor the null request for one sequence
-  /// number.
+  /// For one sequence number, the VIEW-CHANGEs give too little support to choose either a request
+  /// or the null request.
   case undecided(ClaimDecision.Row, vouchers: Int, quorum: Int)
   /// The new primary has only the digest of a batch that it must re-propose.
   case missingBody(SequenceNumber, Digest)
 }
 
 extension Replica {
-  /// The reason why this new primary cannot yet build a NEW-VIEW from its VIEW-CHANGEs.
+  /// The reason why this replica, as the new primary, cannot yet build a NEW-VIEW from its
+  /// VIEW-CHANGEs.
   ///
-  /// The value is nil without MACs, at any other replica, and while too few VIEW-CHANGEs have
-  /// arrived.
+  /// The value is nil unless MACs are used, this replica is the new primary, and enough
+  /// VIEW-CHANGEs have arrived.
   package var newViewObstacle: NewViewObstacle? {
     let need: Int = settings.needs.newView
     guard settings.usesMACs, !isActive, isPrimary,

@@ -10,7 +10,7 @@ package struct DeliveryRecord: Hashable, Sendable {
   /// The ID of the message copy that the status refers to.
   package internal(set) var id: Int?
 
-  /// Whether further copies cannot change the status.
+  /// Whether resending the message cannot change its status.
   ///
   /// A counted message stays counted, and a message rejected for its content is rejected every
   /// time.
@@ -25,19 +25,21 @@ package struct TrackedMessage<Content: Hashable & Sendable>: Sendable {
   package let content: Content
   /// The sender that the message claims to have.
   package let sender: ReplicaID
-  /// The index, from zero, of this message among the differing messages of the same sender.
+  /// A zero-based index that distinguishes the messages of a sender that sent several different
+  /// ones for the same view.
   package internal(set) var version: Int
   package let time: Instant
   package let step: Int
   /// The latest delivery outcome at each replica, indexed by replica.
   package private(set) var arrivals: [DeliveryRecord]
-  /// Every copy, with its recipient.
+  /// The ID and recipient of every transmission of the message.
   package private(set) var copies: [(id: Int, to: ReplicaID)] = []
-  /// The copies in flight to each replica; the arrival time is nil while a copy is held.
+  /// The transmissions in flight, indexed by recipient; `arrives` is nil while the network holds a
+  /// transmission back.
   private var inFlightCopies: [[(id: Int, arrives: Instant?)]]
 
-  /// Whether the message can be resent with fresh MACs, so that one copy can count after another
-  /// was rejected.
+  /// Whether the message can be resent with fresh MACs, so that a replica that rejected it once may
+  /// still accept it.
   private let isRenewable: Bool
 
   init(
@@ -52,8 +54,10 @@ package struct TrackedMessage<Content: Hashable & Sendable>: Sendable {
     inFlightCopies = Array(repeating: [], count: replicaCount)
   }
 
-  /// Returns the delivery status at a replica: a settled outcome, or else the copy that arrives
-  /// next, or else the latest outcome.
+  /// Returns the message's delivery status at a replica.
+  ///
+  /// A final acceptance or rejection takes priority, then the transmission that will arrive next,
+  /// then the latest outcome.
   package func arrival(at replica: ReplicaID) -> DeliveryRecord {
     var arrival = arrivals[replica.index]
     if isSettled(arrival) { return arrival }
@@ -89,12 +93,13 @@ package struct TrackedMessage<Content: Hashable & Sendable>: Sendable {
     }
   }
 
-  /// Records a new status for one copy; pass `gone` if the copy was altered into a different
-  /// message.
+  /// Records the new delivery status of one transmission; pass `gone` if it was altered into a
+  /// different message.
   mutating func record(_ status: DeliveryStatus, from event: DeliveryEvent, at to: ReplicaID) {
     if let id = event.copy?.id {
       inFlightCopies[to.index].removeAll { $0.id == id }
-      // A copy delivered to a replica's twin never reaches the replica itself.
+      // If the recipient runs twice, a message delivered to its second copy (the twin) never
+      // reaches the first.
       if status == .gone || event.isAtTwin { return }
       if !copies.contains(where: { $0.id == id }) { copies.append((id, to)) }
       if status.isPending { inFlightCopies[to.index].append((id, status.arrivalTime)) }
@@ -111,8 +116,8 @@ package struct TrackedMessage<Content: Hashable & Sendable>: Sendable {
     arrivals[sender.index] = DeliveryRecord(status: .own, time: time, step: step)
   }
 
-  /// Records that a replica lost the message on restart, because its disk stores only its own
-  /// messages.
+  /// Records that a restarted replica has lost this message, because a replica writes only its own
+  /// messages to disk.
   mutating func recordRestart(_ replica: ReplicaID, _ time: Instant, _ step: Int) {
     guard arrivals[replica.index].isCounted else { return }
     arrivals[replica.index] = DeliveryRecord(status: .gone, time: time, step: step)

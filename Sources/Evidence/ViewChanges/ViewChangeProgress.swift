@@ -53,7 +53,8 @@ extension ViewChangeRecord {
     }
     // The wait for the NEW-VIEW starts with 2f + 1 VIEW-CHANGEs for this view or higher ones (§4.5.2).
     let have = replica.viewChanges.count { $0.view >= view }
-    // Report a withheld NEW-VIEW only if no other NEW-VIEW was sent to this replica.
+    // Prefer a NEW-VIEW that was really sent to this replica over one that a faulty primary
+    // withheld.
     let arrivals = newViews.filter { !$0.isWithheld }.map { $0.arrival(at: id) }
     let newView =
       arrivals.last { $0.status != .unsent }
@@ -89,7 +90,8 @@ extension ViewChangeRecord {
     world.pbft(world.settings(of: view).primary(of: view))
   }
 
-  /// The replicas that have acknowledged a VIEW-CHANGE to the new primary, other than its author.
+  /// Returns the replicas that acknowledged `viewChange` to the new primary, excluding the
+  /// VIEW-CHANGE's own sender.
   package func acknowledgers(of viewChange: ViewChange, in world: World) -> [ReplicaID] {
     if let replica = newPrimary(in: world),
       replica.view < view || (replica.view == view && !replica.isActive)
@@ -144,8 +146,8 @@ extension ViewChangeRecord {
     return result
   }
 
-  /// Whether no other member has entered the view, because the NEW-VIEW was rejected and no copy is
-  /// still in flight.
+  /// Whether no replica other than `id` has entered the view, because the NEW-VIEW was rejected and
+  /// is not in flight any more.
   package func isAloneInView(_ id: ReplicaID, in world: World) -> Bool {
     let others = world.settings(of: view).members.replicas.filter { $0 != id }
     let categories = others.flatMap { other in

@@ -6,10 +6,11 @@ extension ViewChangeRecord {
   package enum Origin: Hashable, Sendable {
     /// The replica created the VIEW-CHANGE when it left its view.
     case replica(Initiation)
-    /// The replica's twin (second instance) sent the VIEW-CHANGE; a twin changes view
-    /// independently, so this is no forgery.
+    /// The replica runs twice, and its second copy (the twin) sent the VIEW-CHANGE.
+    ///
+    /// A twin changes view independently, so this is not a forgery.
     case twin
-    /// The VIEW-CHANGE makes a false claim about the replica that it names.
+    /// The VIEW-CHANGE is not from its stated sender, or misreports that sender's state.
     case forged
     /// The VIEW-CHANGE merely omits part of the replica's genuine VIEW-CHANGE.
     case altered

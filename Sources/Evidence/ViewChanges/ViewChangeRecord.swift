@@ -19,7 +19,7 @@ package struct ViewChangeRecord: Sendable {
   package private(set) var viewEntries: [Entry?]
   /// The crash time of each replica that is down, indexed by replica.
   package private(set) var crashTimes: [Instant?]
-  /// When each replica first left for, or entered, a higher view.
+  /// When each replica first requested or entered a view higher than this one, indexed by replica.
   package private(set) var departures: [Departure?]
 
   /// When and why a replica asked for the view.
@@ -56,13 +56,13 @@ package struct ViewChangeRecord: Sendable {
   /// The tentative executions that replicas undid when they left their view for this one.
   package private(set) var rollbacks:
     [(replica: ReplicaID, execution: TentativeExecution, step: Int)] = []
-  /// The most recent rollback, kept until the following view event shows which view change caused
-  /// it.
+  /// The most recent rollback of a tentative execution, kept until a later event shows which view
+  /// change caused it.
   private var lastRollback: (replica: ReplicaID, execution: TentativeExecution, step: Int)?
   /// The VIEW-CHANGEs as the replicas created them, before any Byzantine tampering, whether or not
   /// they were sent.
   private(set) var genuineViewChanges: [ViewChange] = []
-  /// The replicas whose twin (second instance) has requested the view.
+  /// The replicas that run twice and whose second copy (the twin) has requested the view.
   private(set) var initiatedByTwin: Set<ReplicaID> = []
   private let usesMACs: Bool
   private let primary: ReplicaID
@@ -126,7 +126,7 @@ package struct ViewChangeRecord: Sendable {
     }
   }
 
-  /// The rules that were off at a step.
+  /// Returns the protocol rules that were disabled at `step`.
   package func rulesOff(at step: Int, in world: World) -> RuleSet {
     var rules = world.rulesOff
     for change in ruleChanges.reversed() where change.step > step {
@@ -172,7 +172,8 @@ package struct ViewChangeRecord: Sendable {
     case .altered:
       for index in viewChanges.indices { viewChanges[index].record(.gone, from: event, at: to) }
       for index in newViews.indices { newViews[index].record(.gone, from: event, at: to) }
-    // Among view-change messages, only a NEW-VIEW with MACs can be buffered and decided later.
+    // The only view-change message that a replica buffers for later processing is a NEW-VIEW
+    // authenticated with MACs.
     case .judgedLater where !usesMACs || event.message.kind != .newView || event.isAtTwin: return
     default: break
     }
@@ -224,15 +225,16 @@ package struct ViewChangeRecord: Sendable {
     return newViews.count - 1
   }
 
-  /// Adds the VIEW-CHANGEs that were never sent directly, and marks each replica's own VIEW-CHANGE.
+  /// Adds the VIEW-CHANGEs that never crossed the network on their own, and records that each
+  /// sender holds its own VIEW-CHANGE.
   ///
-  /// The unsent ones are those that a Byzantine replica kept to itself, and those that appear only
+  /// The added messages are those that a Byzantine replica withheld, and those that appear only
   /// inside a NEW-VIEW.
   private mutating func addUnsentViewChanges(_ world: World) {
     for replica in world.pbftReplicas {
       guard let initiation = initiations[replica.id.index] else { continue }
-      // Both disk writes and the log are needed: the log drops a VIEW-CHANGE on entering the view,
-      // and there are no writes without a disk.
+      // Add the logged VIEW-CHANGEs to those found in disk writes. Neither source is complete: the
+      // log drops a VIEW-CHANGE on entering the view, and a replica may have no disk.
       genuineViewChanges += replica.viewChanges.filter {
         $0.replica == replica.id && $0.view == view
       }
@@ -257,9 +259,10 @@ package struct ViewChangeRecord: Sendable {
     }
   }
 
-  /// Removes the VIEW-CHANGE that a Byzantine backup keeps to itself while it sends another.
+  /// Removes a Byzantine backup's unsent VIEW-CHANGE if the backup sent a different one instead.
   ///
-  /// Listing both would suggest equivocation. The new primary's own version stays, because it goes into V.
+  /// Listing both would suggest equivocation. The new primary's unsent VIEW-CHANGE stays, because
+  /// it becomes part of the set V.
   private mutating func removeUnusedVersions() {
     let digestsInNewViews: [Digest] = newViews.flatMap { $0.content.viewChanges.map(\.digest) }
     for unsent in viewChanges
@@ -292,10 +295,10 @@ extension NewView {
 }
 
 extension ViewChangeRecord {
-  /// Returns, in order, all views that a replica requested or entered or that a message names.
+  /// Returns, in order, all views that a replica requested or entered, or that appear in a message.
   ///
-  /// `latest` is the highest view that a replica requested or entered, in preference to a view that
-  /// only a forged message names.
+  /// `latest` is the highest view that a replica requested or entered. If there is none, it is the
+  /// highest view in any message, even a forged one.
   package static func views(in pastEvents: some Sequence<TraceEvent>) -> (
     all: [View], latest: View?
   ) {

@@ -82,8 +82,10 @@ extension ViewChangeTable {
 }
 
 extension NewViewDerivation {
-  /// Returns the NEW-VIEW's actual or provisional proposal for a sequence number; nil if it
-  /// correctly proposes nothing.
+  /// Returns the table cell with the proposal that the NEW-VIEW makes, or would make, for a
+  /// sequence number.
+  ///
+  /// The result is nil if no proposal is needed and none is made.
   package func entry(for row: NewViewRow) -> ViewChangeTable.Entry? {
     if row.isWrong { return .wrong(row.proposed) }
     if newView != nil { return row.proposed.map { .proposed($0) } }
