@@ -1,7 +1,7 @@
 internal import Language
 package import PBFT
 
-/// The catalogue of rules as text, generated from their own descriptions.
+/// Formats the protocol rules as a text catalogue, using each rule's definition.
 package enum RuleCatalogue {
   /// One line for each rule, for a terminal.
   package static var overview: [String] {

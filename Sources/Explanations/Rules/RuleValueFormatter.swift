@@ -1,7 +1,10 @@
 internal import Language
 internal import PBFT
 
-/// Formats the values of a rule result as phrases; a phrase omits a value that is missing.
+/// Formats the numbers recorded when a protocol rule was checked, such as the view or the vote
+/// count, as English phrases.
+///
+/// If a number was not recorded, its phrase uses generic words instead.
 struct RuleValueFormatter {
   let values: Values
   let formatter: EventFormatter
@@ -48,7 +51,8 @@ struct RuleValueFormatter {
   /// The timer's duration, as in `2 s`.
   var duration: String { values[.duration].map { TimeLiteral.text(microseconds: $0) } ?? "a while" }
 
-  /// The number of votes or other items that the rule counted.
+  /// The number of votes or other items that the rule counted, as text; `some` if the number is
+  /// missing.
   var have: String { values[.have].map { "\($0)" } ?? "some" }
 
   func named(_ name: String, _ quantity: Quantity) -> String {
@@ -124,7 +128,7 @@ struct RuleValueFormatter {
     return ClientID(number).description
   }
 
-  /// Why n is outside the watermarks.
+  /// A clause that explains why the sequence number is outside the watermarks.
   var outsideWatermarks: String {
     guard let number = values[.n] else { return "\(n) is outside the watermarks" }
     if let bound = values[.low], number <= bound { return "\(n) is not above \(low)" }
@@ -132,7 +136,7 @@ struct RuleValueFormatter {
     return "\(n) is outside the watermarks"
   }
 
-  /// Why a message of another view does not count.
+  /// A clause that explains how the receiver's view differs from the message's view.
   var otherView: String {
     guard let receiverView = values[.ownView] else { return "the receiver is not in \(view)" }
     guard let messageView = values[.view] else { return "the receiver is in \(ownView)" }

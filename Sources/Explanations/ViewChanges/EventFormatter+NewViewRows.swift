@@ -3,8 +3,10 @@ package import PBFT
 
 /// Explanations of what a NEW-VIEW proposes at each sequence number (§4.4).
 extension EventFormatter {
-  /// Explains the digest that the new view gets at a row's sequence number, in several wordings,
-  /// the longest first.
+  /// Explains why the new view proposes its request at the row's sequence number.
+  ///
+  /// Returns alternative texts, from longest to shortest, so that the caller can pick one that
+  /// fits.
   package func reasons(_ row: NewViewRow, _ rulesOff: RuleSet) -> [String] {
     if row.isWrong { return mismatchReasons(row) }
     guard let computed = row.computed else {

@@ -2,7 +2,8 @@ package import Evidence
 package import PBFT
 internal import Simulation
 
-/// The details of a view change, one fact per line, for the details window and for plain-text mode.
+/// The details of a view change, one fact per line, for the details window and the line-based
+/// `--plain` mode.
 extension ViewChangeCaptions {
   /// A full description of the view change, one fact per line.
   package var lines: [String] {

@@ -5,7 +5,8 @@ internal import Simulation
 
 /// One sentence below a `ViewChangeTable`.
 package struct ViewChangeNote: Hashable, Sendable {
-  /// A note's priority: if not all notes fit, those of an earlier case are shown first.
+  /// A note's priority, from highest to lowest, which decides the notes to show when not all of
+  /// them fit.
   package enum Importance: Hashable, Comparable, Sendable {
     case selected, progress, problem, waiting, choice, rejection, background, detail
   }
@@ -19,9 +20,12 @@ package struct ViewChangeNote: Hashable, Sendable {
   }
 }
 
-/// The sentences below the table: what is awaited, what went wrong, and why the new view re-proposes what it does.
+/// The notes below the view-change table, which explain what replicas are waiting for, what went
+/// wrong and why each request is re-proposed.
 extension ViewChangeCaptions {
-  /// The notes in reading order; the reason for the selected sequence number is the most important one.
+  /// Returns the notes in reading order.
+  ///
+  /// The note about the selected sequence number has the highest priority.
   package func notes(selecting selected: SequenceNumber?) -> [ViewChangeNote] {
     guard let pbft else { return crashTolerantNotes(selecting: selected) + timeoutNotes }
     let waiting: [ViewChangeNote] = table.hasBegun ? waitingNotes(pbft) : []
@@ -43,7 +47,10 @@ extension ViewChangeCaptions {
     return notes + details.map { ViewChangeNote(.detail, [$0]) }
   }
 
-  /// What the new primary waits for; once it has sent the NEW-VIEW or cannot send it, what the backups wait for.
+  /// Returns notes on what the new primary is waiting for.
+  ///
+  /// Once the primary has sent the NEW-VIEW, or if it cannot send one, the notes say what the
+  /// backups are waiting for.
   private func waitingNotes(_ pbft: ViewChangeFormatter) -> [ViewChangeNote] {
     var notes: [ViewChangeNote] = []
     var backups: [(replica: ReplicaID, awaited: String)] = []
@@ -79,7 +86,8 @@ extension ViewChangeCaptions {
             ]))
       case .waitsForViewChanges(let have, let need) where !isPrimaryCollecting:
         backups.append((id, pluralised(need.effectiveCount - have, "more VIEW-CHANGE")))
-      // The first note names the replicas to which the NEW-VIEW is in flight.
+      // Skip a backup whose NEW-VIEW is in flight, because the progress note already names that
+      // backup.
       case .waitsForNewView(let arrival)
       where arrival.map({ $0.status.arrivalTime == nil }) ?? !isPrimaryCollecting:
         backups.append((id, awaited(arrival, from: pbft.primary)))
@@ -109,7 +117,7 @@ extension ViewChangeCaptions {
     ]
   }
 
-  /// What a backup without a valid NEW-VIEW waits for.
+  /// Describes what a backup without a valid NEW-VIEW is waiting for.
   private func awaited(_ arrival: DeliveryRecord?, from primary: ReplicaID) -> String {
     let timeout: String = "a timeout and view \(table.view.next.name)"
     if world.isCrashed(primary), arrival?.status.isPending != true {
@@ -192,8 +200,8 @@ extension ViewChangeCaptions {
     return notes
   }
 
-  /// Returns whether a sequence number has conflicting reports, no usable report, or a wrong entry
-  /// in the NEW-VIEW.
+  /// Returns whether the VIEW-CHANGEs conflict or offer no usable request at the row's sequence
+  /// number, or the NEW-VIEW's entry there is wrong.
   func isDisputed(_ row: NewViewRow) -> Bool {
     guard let claims = row.claims else {
       return row.isWrong || Set(row.proofs.map(\.digest)).count != 1

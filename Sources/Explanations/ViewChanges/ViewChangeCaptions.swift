@@ -3,9 +3,11 @@ internal import Language
 package import PBFT
 package import Simulation
 
-/// The words of a `ViewChangeTable` in the terms of its protocol: its title, stages, headings and cells.
+/// The title, stage names, headings and cell texts of a `ViewChangeTable`, in the terminology of
+/// its protocol.
 ///
-/// A list of strings holds several wordings, the longest first.
+/// Many members return alternative texts, from longest to shortest, so that the caller can pick one
+/// that fits.
 package struct ViewChangeCaptions: Sendable {
   let table: ViewChangeTable
   let world: World
@@ -29,8 +31,9 @@ package struct ViewChangeCaptions: Sendable {
   /// The number of view-change votes that the new primary needs.
   var need: VoteRequirement { world.settings(of: table.view).voteRequirement(for: .newView) }
 
-  /// The table's name, and alternative texts about the new primary and its quorum to append, the
-  /// longest first.
+  /// The table's title, as a name and a choice of suffixes.
+  ///
+  /// The suffixes describe the new primary and its quorum, and run from longest to shortest.
   package var title: (name: String, facts: [String]) {
     let reports: String = replicationProtocol.viewChangeVoteKind.plural
     guard let primary = table.primary else {
@@ -115,12 +118,13 @@ package struct ViewChangeCaptions: Sendable {
     return [kind.rawValue] + (kind == .doViewChange ? ["log"] : kind == .promise ? ["1b"] : [])
   }
 
-  /// The first sequence number at which the reports disagree, leave a gap, or differ from the NEW-VIEW.
+  /// The first sequence number at which the VIEW-CHANGEs disagree, leave a gap, or differ from the
+  /// NEW-VIEW.
   package var disputedSequence: SequenceNumber? {
     table.derivations.first?.rows.first(where: isDisputed)?.sequence
   }
 
-  /// Returns the label of a result row, such as `NEW-VIEW (O)`.
+  /// Returns the label of a row that shows the new view's proposals, such as `NEW-VIEW (O)`.
   package func name(ofResult index: Int) -> String {
     let name: String =
       replicationProtocol.hasBallots

@@ -3,14 +3,16 @@ internal import Language
 package import PBFT
 internal import Simulation
 
-/// The view change with MACs: what each replica claims, and how the claims are weighed (TOCS 2002, §4.5).
+/// Descriptions of the view change with MACs, in which VIEW-CHANGEs carry unproven claims instead
+/// of certificates (TOCS 2002, §4.5).
 extension ViewChangeFormatter {
   /// Formats a count as `3 (need 2)`, because "3 of 3" would read as a share of all replicas.
   package static func tally(_ have: Int, _ need: Int) -> String {
     "\(have) (need \(need))"
   }
 
-  /// The claims for a sequence number, with the chosen one first.
+  /// Returns the requests that VIEW-CHANGEs claim as prepared at a sequence number, with the chosen
+  /// request first.
   package static func candidates(_ row: ClaimDecision.Row) -> [ClaimDecision.Candidate] {
     row.candidates.filter { row.outcome == .chosen($0.entry) }
       + row.candidates.filter { row.outcome != .chosen($0.entry) }
@@ -40,7 +42,8 @@ extension ViewChangeFormatter {
 
   // MARK: One VIEW-CHANGE
 
-  /// C, P, Q and the acknowledgements of a VIEW-CHANGE in full.
+  /// Describes a VIEW-CHANGE's checkpoints (C), prepared requests (P), pre-prepared requests (Q)
+  /// and acknowledgements.
   func details(of message: TrackedMessage<ViewChange>, _ claims: Claims) -> [String] {
     func requests(_ entries: [Claims.Entry]) -> String {
       entries.isEmpty
@@ -74,7 +77,7 @@ extension ViewChangeFormatter {
 
   /// Explains why each candidate checkpoint is rejected or chosen, ending with the chosen one.
   ///
-  /// Each explanation has several wordings, the longest first.
+  /// Each explanation is a list of alternative texts, from longest to shortest.
   package func checkpointChoice(_ decision: ClaimDecision, of count: Int) -> [[String]] {
     guard count >= decision.quorum || decision.checkpoint != nil else {
       let countText: String = "V has \(count) of the \(decision.quorum) VIEW-CHANGEs needed"
@@ -111,7 +114,8 @@ extension ViewChangeFormatter {
     }
   }
 
-  /// Why the claims lead to the outcome of a sequence number, the longest text first.
+  /// Explains how the VIEW-CHANGEs decide the proposal for a sequence number, in alternative texts
+  /// from longest to shortest.
   func claimReasons(_ row: NewViewRow, _ decision: ClaimDecision, _ derivation: NewViewDerivation)
     -> [String]
   {
@@ -146,7 +150,8 @@ extension ViewChangeFormatter {
 
   private func disabled(_ rule: Rule) -> String { "\(rule.name) is disabled" }
 
-  /// Why a claim was not chosen, the longest text first.
+  /// Explains why a request that a replica claims to have prepared was not chosen, in alternative
+  /// texts from longest to shortest.
   package func objection(to candidate: ClaimDecision.Candidate, in derivation: NewViewDerivation)
     -> [String]
   {
@@ -189,8 +194,9 @@ extension ViewChangeFormatter {
     return ["it passes too, but the claim above comes first", "the claim above wins"]
   }
 
-  /// Lists the replicas that support each claim for a sequence number and, if no claim is chosen,
-  /// those that allow a null request.
+  /// Lists the replicas that support each candidate request for a sequence number.
+  ///
+  /// If no candidate is chosen, a last line lists the replicas that allow a null request.
   package func supportLines(_ row: ClaimDecision.Row, _ decision: ClaimDecision) -> [String] {
     let claims: [String] = Self.candidates(row).map { candidate in
       "\(formatter.phrase(for: candidate.entry.digest)) from view \(candidate.entry.view.name), "

@@ -3,7 +3,8 @@ internal import Language
 package import PBFT
 internal import Simulation
 
-/// Every fact of a PBFT view change, one on each line, for the details window and for plain mode.
+/// The details of a PBFT view change, one fact per line, for the details window and the line-based
+/// `--plain` mode.
 extension ViewChangeFormatter {
   /// Describes the whole view change, one fact per line.
   package func lines(_ derivations: [NewViewDerivation]) -> [String] {
@@ -16,14 +17,16 @@ extension ViewChangeFormatter {
       + rollbacks.map { $0[0] } + derivations.flatMap(lines) + replicas
   }
 
-  /// Describes a replica's progress and timer, and the progress of its second instance if it runs
-  /// twice.
+  /// Describes a replica's progress and timer.
+  ///
+  /// If a Byzantine replica runs as two copies (twins), a second line describes the second copy.
   package func statusLines(of id: ReplicaID) -> [String] {
     ["\(id) " + [sentence(id), timer(id)].filter { !$0.isEmpty }.joined(separator: "; ")]
       + (twinStatus(id).map { ["\(id)' \($0)"] } ?? [])
   }
 
-  /// A VIEW-CHANGE: why it was sent, its h, C and P, and where it has arrived.
+  /// Describes why a VIEW-CHANGE was sent, which checkpoint and prepared requests it reports, and
+  /// which replicas have received it.
   package func lines(_ message: TrackedMessage<ViewChange>) -> [String] {
     let origin: String =
       switch viewChangeRecord.origin(of: message, in: world) {
@@ -150,7 +153,9 @@ extension ViewChangeFormatter {
     ]
   }
 
-  /// One sequence number of O: its entry and reason, and with MACs the counts for each claim.
+  /// Describes what the NEW-VIEW proposes at one sequence number, and why.
+  ///
+  /// With MACs, further lines give the support for each candidate request.
   private func lines(_ row: NewViewRow, _ derivation: NewViewDerivation) -> [String] {
     let label: String = row.sequence.label
     let prefix: String =
@@ -187,7 +192,9 @@ extension ViewChangeFormatter {
       + [alreadyExecutedNote(row)].compactMap(\.self)
   }
 
-  /// With MACs: why each claim that was not chosen has failed, the longest wording first.
+  /// Explains why each losing candidate request was not chosen in a view change with MACs.
+  ///
+  /// Each explanation is a list of alternative texts, from longest to shortest.
   func objections(_ row: NewViewRow, _ derivation: NewViewDerivation) -> [[String]] {
     guard let claims = row.claims else { return [] }
     return claims.candidates.filter { claims.outcome != .chosen($0.entry) }.map { candidate in

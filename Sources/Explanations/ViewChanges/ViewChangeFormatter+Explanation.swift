@@ -1,6 +1,6 @@
 internal import PBFT
 
-/// An explanation of view changes, shown until one has begun.
+/// A general explanation of view changes, which is shown before any view change has begun.
 extension ViewChangeFormatter {
   /// The four steps of a view change, adjusted for any disabled rules.
   package var explanation: [String] {
@@ -21,7 +21,7 @@ extension ViewChangeFormatter {
     ]
   }
 
-  /// What the new primary does.
+  /// The text of step 3, in which the new primary collects VIEW-CHANGEs and sends the NEW-VIEW.
   private var thirdStep: String {
     let end: String = "O, the PRE-PREPAREs for \(name), and sends both in a NEW-VIEW."
     guard settings.usesMACs else {
@@ -33,7 +33,7 @@ extension ViewChangeFormatter {
       + "\(acknowledged). Once enough claims in V agree, it computes \(end)"
   }
 
-  /// What a backup does when its timer expires.
+  /// The text of step 1, which describes what a backup does when its timer expires.
   private var firstStep: String {
     let votes: String =
       isOff(.active)

@@ -2,8 +2,8 @@ package import Evidence
 package import PBFT
 internal import Simulation
 
-/// Descriptions of VIEW-CHANGE and NEW-VIEW messages: their senders, their rejections, and the
-/// reasons for the entries of O.
+/// Descriptions of VIEW-CHANGE and NEW-VIEW messages: who sent them, why they were rejected, and
+/// why a NEW-VIEW proposes each request.
 extension ViewChangeFormatter {
   /// Names the sender of a VIEW-CHANGE, adding a version number if a Byzantine replica sent several
   /// different ones.
@@ -29,7 +29,7 @@ extension ViewChangeFormatter {
     }
   }
 
-  /// Which replica has rejected which VIEW-CHANGE, and by which rule.
+  /// One sentence for each rejection of a VIEW-CHANGE, naming the rejecting replica and the reason.
   var viewChangeRejections: [String] {
     viewChangeRecord.viewChanges.flatMap { message in
       members.compactMap { id in
@@ -42,7 +42,8 @@ extension ViewChangeFormatter {
 
   /// Lists the replicas that rejected a NEW-VIEW, with their reasons.
   ///
-  /// If none has rejected an invalid NEW-VIEW yet, names its defect.
+  /// If the NEW-VIEW is invalid but no replica has rejected it yet, the result describes what is
+  /// wrong with it.
   func newViewRejections(_ derivation: NewViewDerivation) -> [String] {
     guard let newView = derivation.newView else { return [] }
     let rejections: [(replica: ReplicaID, reason: String)] = members.compactMap { id in
@@ -57,15 +58,17 @@ extension ViewChangeFormatter {
     return texts.isEmpty && !derivation.isCorrect ? [flaw] : texts
   }
 
-  /// Explains an entry of O in several wordings, noting if the new primary has to fetch, or has
-  /// fetched, the request.
+  /// Explains why the NEW-VIEW proposes a row's request, in alternative texts of different lengths.
+  ///
+  /// The longer texts also say if the new primary has to fetch the request, or has fetched it.
   package func reasons(_ row: NewViewRow, _ derivation: NewViewDerivation) -> [String] {
     let reasons: [String] =
       derivation.decision.flatMap { row.isWrong ? nil : claimReasons(row, $0, derivation) }
       ?? formatter.reasons(row, derivation.rulesOff)
     guard !row.isWrong, let digest = row.computed?.digest else { return reasons }
     let name = formatter.name(of: digest)
-    // With MACs, the new primary fetches before it sends the NEW-VIEW.
+    // With MACs, the new primary fetches missing requests before it sends the NEW-VIEW, so earlier
+    // steps count too.
     let lastStep: Int = derivation.newView?.step ?? -1
     let firstStep: Int =
       settings.usesMACs ? viewChangeRecord.initiations[primary.index]?.step ?? lastStep : lastStep
@@ -84,7 +87,8 @@ extension ViewChangeFormatter {
       + reasons.map { "\($0); \(primary) \(fetchNote.short)" } + reasons
   }
 
-  /// Names the running replicas that have already executed an entry of O; nil if there are none.
+  /// Names the running replicas that have already executed the request that a row re-proposes; nil
+  /// if there are none.
   package func alreadyExecutedNote(_ row: NewViewRow) -> String? {
     let digest = row.proposed ?? row.computed?.digest
     let executors = world.pbftReplicas.filter { replica in

@@ -74,10 +74,11 @@ extension ViewChangeFormatter {
     world.firstActiveFault(of: id) == nil ? "" : " because it is faulty"
   }
 
-  /// Lists the senders whose VIEW-CHANGE a replica is missing, with each message's status and the
-  /// earliest arrivals first.
+  /// Lists the replicas whose VIEW-CHANGE replica `id` is missing, each with the message's delivery
+  /// status.
   ///
-  /// `count` is how many more the replica needs.
+  /// Messages in flight come first, in order of arrival. `count` is the number of VIEW-CHANGEs
+  /// still needed.
   private func missingSenders(_ id: ReplicaID, _ count: Int) -> String {
     let entries = viewChangeRecord.missingViewChanges(id, in: world).map {
       entry -> (due: Instant?, text: String) in

@@ -4,7 +4,8 @@ internal import Simulation
 
 /// The tentative executions that a view change undoes (section 5.1).
 extension ViewChangeFormatter {
-  /// A line for each batch that was rolled back, in several lengths.
+  /// A description of each batch that was rolled back, as alternative texts from longest to
+  /// shortest.
   var rollbacks: [[String]] {
     let entries: [Claims.Entry] = viewChangeRecord.rollbacks.map { Self.entry($0.execution) }
     return entries.uniqued().map { entry in

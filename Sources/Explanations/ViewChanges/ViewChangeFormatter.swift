@@ -57,8 +57,8 @@ package struct ViewChangeFormatter: Sendable {
   /// The calculation that selects this view's primary, such as `1 mod 4`.
   package var primaryFormula: String {
     if view.epoch > 0 {
-      // After a reconfiguration, the primary is chosen by position in a list that starts with the
-      // continuing members, not by replica number.
+      // After a reconfiguration, the primary is not chosen by replica number. It is chosen by
+      // position in a list that starts with the members kept from the previous configuration.
       return "position \(view.numberInEpoch % members.count + 1) in "
         + names(settings.members.leaders)
     }
@@ -119,7 +119,9 @@ package struct ViewChangeFormatter: Sendable {
       "\(requestedText)\(effect). \(primary) has \(countAtPrimary) of the \(newView.effectiveCount) VIEW-CHANGEs it needs."
   }
 
-  /// Lists the replicas by name; if `byName` is false, four or more are only counted.
+  /// Lists the replicas by name.
+  ///
+  /// If `byName` is false and there are four or more, returns a count such as `5 replicas` instead.
   private func replicaNames(
     _ ids: [ReplicaID], _ byName: Bool, _ names: ([ReplicaID]) -> String
   ) -> String {

@@ -14,7 +14,7 @@ package enum ClassroomCommand: Hashable, Sendable {
   case solution
   /// `reset`: restarts the exercise and marks it as unsolved.
   case reset
-  /// `continue`: leaves free play and resumes the lesson.
+  /// `continue`: resumes the lesson after the user has left it to experiment.
   case continueLesson
 
   /// The keyword of each classroom command, with its description.

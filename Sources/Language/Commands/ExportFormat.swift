@@ -2,7 +2,7 @@
 package enum ExportFormat: String, Hashable, Sendable, CaseIterable {
   /// The space-time diagram as a vector figure.
   case svg
-  /// One page that steps through the run in a browser.
+  /// A single web page that steps through the run.
   case html
   case mermaid
   /// The Mermaid diagram in a fenced block, as wikis expect it.
@@ -26,8 +26,10 @@ package enum ExportFormat: String, Hashable, Sendable, CaseIterable {
     }
   }
 
-  /// Whether the format follows a lesson's captioned steps across timeline branches; the other
-  /// formats show one branch.
+  /// Whether the format replays a lesson step by step, even when the lesson switches to another
+  /// timeline branch.
+  ///
+  /// The other formats show a single branch.
   package var followsLesson: Bool { self == .html || self == .cast || self == .animation }
 
   /// The format that a file's extension selects.

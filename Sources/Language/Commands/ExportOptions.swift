@@ -11,11 +11,13 @@ package struct ExportOptions: Hashable, Sendable {
   package var branch: String?
   /// The screen size of a recording, as in `80x24`.
   package var size: String?
+  /// Whether the export includes STATUS messages and retransmissions.
   package var includesHousekeeping: Bool = false
 
   package init() {}
 
-  /// The view that `1`, `v1` or, in a later epoch, `1.2` names.
+  /// Parses a view number such as `1` or `v1`, or a view with an epoch, such as `1.2`; nil if the
+  /// text is neither.
   package static func view(named text: String) -> View? {
     let hasLetter: Bool = ["v", "b"].contains(text.first?.lowercased())
     return Parser.viewOfEpoch(text)
@@ -24,7 +26,7 @@ package struct ExportOptions: Hashable, Sendable {
       }
   }
 
-  /// The options as they are typed.
+  /// The options in command-line form, such as `--seq 1`.
   package var words: [String] {
     let values: [(name: String, value: String?)] = [
       ("format", format?.rawValue), ("from", firstStep.map(String.init)),

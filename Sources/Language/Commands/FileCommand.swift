@@ -89,7 +89,8 @@ extension Parser {
     return .open(name.text)
   }
 
-  /// A file name, which needs no quotation marks if it is one word with an extension.
+  /// Parses the file name of `export`, which needs no quotation marks if it is one word with an
+  /// extension.
   private mutating func exportPath() throws(LanguageError) -> String {
     guard let name = next, name.kind == .word, name.text.contains(".") else { return try path() }
     skip()

@@ -5,9 +5,9 @@ package import Simulation
 ///
 /// It changes nothing and cannot appear in a scenario.
 package enum Query: Hashable, Sendable {
-  /// `why`: why each request waits.
+  /// `why`: asks what each pending request is waiting for.
   case progress
-  /// `why alice`: why this client waits.
+  /// `why alice`: asks what the given client is waiting for.
   case client(ClientID)
   /// `why R3 prepared 2`: why a replica has or has not reached a phase for a sequence number.
   case milestone(ReplicaID, Milestone, SequenceNumber)

@@ -1,13 +1,17 @@
 internal import PBFT
 package import Simulation
 
-/// A prompt command that tries out other runs and adds the result as a branch.
+/// A prompt command that simulates alternative runs and adds the resulting run to the timeline as a
+/// new branch.
 package enum SearchCommand: Hashable, Sendable {
   /// `search view 3 --moves 4`: find faults that make a condition true.
   case search(Condition, [Option: Int])
-  /// `needed violated agreement`: find out which faults of this branch a condition needs.
+  /// `needed violated agreement`: find out which of the faults injected in the current run are
+  /// necessary to make a condition true.
   case needed(Condition)
-  /// `retract 12`: replay this branch without the command of a step; by default the next command or the latest fault.
+  /// `retract 12`: replay the current run without the command that was given at step 12.
+  ///
+  /// If no step is given, the next command or the latest fault is left out.
   case retract(step: Int?)
 
   /// An option of `search`; each takes a number.
@@ -56,8 +60,8 @@ extension Parser {
     }
     if consume("needed") { return .needed(isAtEnd ? SearchCommand.defaultGoal : try condition()) }
     skip()
-    // Hide the options while parsing the condition, which could mistake one for its optional last
-    // word.
+    // Hide the options while parsing the condition. Otherwise an option could be read as the
+    // condition's optional last argument.
     let allTokens: [Token] = tokens
     let end: Int =
       allTokens.indices.first { Self.startsOption(allTokens[$0...]) } ?? allTokens.count
@@ -76,7 +80,7 @@ extension Parser {
     return .search(goal, options)
   }
 
-  /// Whether tokens begin with dashes, or with the bare name of an option and then its number.
+  /// Returns whether `tokens` begin with an option, written either as `--moves` or as `moves 4`.
   private static func startsOption(_ tokens: ArraySlice<Token>) -> Bool {
     guard let first = tokens.first, first.kind == .word else { return false }
     let value: Token? = tokens.dropFirst().first

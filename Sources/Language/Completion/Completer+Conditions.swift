@@ -4,11 +4,13 @@ internal import Simulation
 extension Completer {
   /// Returns the completions for a partly typed condition.
   ///
-  /// `isRun` means that it follows `run until`, where `within` may end it.
+  /// `isRunUntil` is true in a `run until` command, where a `within` time limit may follow the
+  /// condition.
   func condition(_ words: [String], isRun: Bool) -> [Completion] {
     if let last = words.last?.lowercased(), last == "within" { return durations }
     if words.contains(where: { $0.lowercased() == "within" }) { return [] }
-    // `not yet` and `nothing new` are followed by the same words as `refused`.
+    // The conditions `not yet` and `nothing new` take the same arguments as `refused`, so complete
+    // them as `refused`.
     let words: [String] = words.map { $0.lowercased() }
       .replacing(["not", "yet"], with: ["refused"]).replacing(
         ["nothing", "new"], with: ["refused"])

@@ -1,9 +1,9 @@
 internal import PBFT
 internal import Simulation
 
-/// Completions for traffic patterns, single messages and message alterations.
+/// Completions for arguments that select messages or alter them.
 extension Completer {
-  /// Example percentages of a link's messages.
+  /// Example values for the percentage of messages that `lose` or `duplicate` affects.
   var percentages: [Completion] {
     ["10%", "50%", "100%"].map { Completion($0, "a percentage of the messages") }
   }
@@ -40,7 +40,8 @@ extension Completer {
 
   /// Returns the completions that select a message in flight, by number or by description.
   ///
-  /// `others` supplies the command's alternative completions after the first word.
+  /// If the command also accepts another kind of argument, such as a link, `otherCompletions`
+  /// supplies the completions for that argument.
   func message(_ rest: [String], or others: () -> [Completion] = { [] }) -> [Completion] {
     let ifAny = Completion("if", "if any: do nothing if no message matches")
     if rest.last?.lowercased() == "if" {
@@ -121,7 +122,8 @@ extension Completer {
   }
 }
 
-/// What a forged VIEW-CHANGE claims: `stable n10 bogus from R0 R1 R2 prepared n11 v0 A`.
+/// Completions for the contents of a forged VIEW-CHANGE, such as `stable n10 bogus from R0 R1 R2
+/// prepared n11 v0 A`.
 extension Completer {
   func claims(after words: ArraySlice<String>) -> [Completion] {
     let prepared = Completion("prepared", "claim a prepared certificate in P: prepared n1 v0 A")

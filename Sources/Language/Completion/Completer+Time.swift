@@ -51,8 +51,8 @@ extension Completer {
     return rest.isEmpty ? others + durations + targets : targets
   }
 
-  /// Returns the completions for a navigation target and its argument; nil if the target takes no
-  /// further word.
+  /// Returns the completions for the kind of event that `next` or `back` jumps to, such as `view`
+  /// or `at R1`; nil if no further word can follow.
   private func navigationTarget(_ rest: [String]) -> [Completion]? {
     if rest.isEmpty {
       return NavigationTarget.withoutArguments.map {

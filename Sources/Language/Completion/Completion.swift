@@ -3,7 +3,7 @@ package import Simulation
 
 /// A suggested word for the end of a partly typed line, with its explanation.
 package struct Completion: Hashable, Sendable {
-  /// The whole word, the part already typed included.
+  /// The complete word, including the part that has already been typed.
   package let text: String
   /// What the word does, in a short sentence.
   package let explanation: String

@@ -7,7 +7,8 @@ package enum AnswerExpression: Hashable, Sendable {
   case whether(Condition)
   /// `who prepared 1 A`: the replicas at which the condition holds.
   ///
-  /// The stored condition uses R0 as a placeholder.
+  /// The condition is stored as a condition on R0, and each replica is substituted for R0 when it
+  /// is evaluated.
   case who(Condition)
   /// `R1 view`, `R1 h` or `R1 phase 3`: any value of a replica that the `watch` command accepts.
   case watchExpression(WatchExpression)
@@ -27,9 +28,10 @@ package enum AnswerExpression: Hashable, Sendable {
   case proposals(ReplicaID)
   /// `n`, `f` or `quorum`: a size parameter of the cluster.
   case size(ClusterSize)
-  /// A literal answer, such as `36`, `yes` or `rule committed if R1 refused committed`.
+  /// A literal answer, such as `36` or `yes`.
   ///
-  /// The optional condition must hold for the answer to be valid.
+  /// If a condition follows, as in `yes if R1 prepared 1`, the answer is valid only if that
+  /// condition holds.
   case literal(AnswerValue, given: Condition?)
 
   /// The number of replicas, the number of tolerated faults, or the quorum size.

@@ -1,5 +1,5 @@
-/// A question that courses ask about PBFT in exams, exercise sheets and forums, with its section of
-/// the paper.
+/// A topic that university courses on PBFT ask about, with a typical question and the relevant
+/// section of the paper.
 ///
 /// A lesson lists its topics in a `topic` line, from which the manual's index is generated.
 package enum CourseTopic: String, Hashable, Sendable, CaseIterable {

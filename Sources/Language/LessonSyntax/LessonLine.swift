@@ -1,9 +1,10 @@
 package import PBFT
 package import Simulation
 
-/// A line of a scenario that teaches: it selects a tab, asks a question or sets a task.
+/// A teaching instruction in a scenario file, such as one that selects a tab, asks a question or
+/// sets a task.
 ///
-/// None of these lines affects the cluster.
+/// These instructions never affect the cluster.
 package enum LessonLine: Hashable, Sendable {
   /// `show view-change 1`: switches to this tab.
   case show(TabSelection)
@@ -11,7 +12,7 @@ package enum LessonLine: Hashable, Sendable {
   case focus(ReplicaID)
   /// `big on`: switches to a layout with fewer, larger elements.
   case big(Bool)
-  /// `point R1 prepared 1`: highlights the target until the lesson's next stop.
+  /// `point R1 prepared 1`: highlights an item on screen until the lesson next pauses.
   ///
   /// `point off` (nil) removes all highlights.
   case point(HighlightTarget?)
@@ -29,7 +30,8 @@ package enum LessonLine: Hashable, Sendable {
   case free(String), task(String)
   /// `when R1 changing 1 say "…"`: shows the text once the condition holds.
   case when(Condition, String)
-  /// `until R2 executed 3`: the condition that the learner should reach during free play.
+  /// `until R2 executed 3`: the condition that the learner should try to make true while
+  /// experimenting.
   case until(Condition, text: String? = nil)
   case goal(Goal)
   /// `allow crash restart`: restricts the learner to these commands.
@@ -109,8 +111,10 @@ extension LessonLine {
     }
   }
 
-  /// Whether the line adds to the lesson's preceding stop, such as a question or task, instead of
-  /// preparing the next one.
+  /// Whether the line belongs to the lesson's previous pause, as a `hint` belongs to the task above
+  /// it.
+  ///
+  /// All other lines set up or begin the next pause.
   package var belongsToPreviousStop: Bool {
     switch self {
     case .choice, .answer, .because, .when, .until, .goal, .allow, .limit, .hint, .solution,

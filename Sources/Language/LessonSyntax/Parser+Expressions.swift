@@ -66,7 +66,8 @@ extension Parser {
     return .watchExpression(try watchExpression(of: replica))
   }
 
-  /// Wraps a literal answer, and parses its optional `if` condition.
+  /// Returns an expression for the literal answer `value`, parsing the `if` condition that may
+  /// follow it.
   private mutating func literalAnswer(_ value: AnswerValue) throws(LanguageError)
     -> AnswerExpression
   {

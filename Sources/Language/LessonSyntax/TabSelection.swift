@@ -3,6 +3,7 @@ package import Simulation
 
 /// The tab that a lesson shows, and what is selected in it.
 package enum TabSelection: Hashable, Sendable {
+  /// The tabs that take no argument.
   case cluster, network, diagram, ladder, timeline, compare
   /// `quorums 2`: the Quorums tab, showing the votes for this sequence number.
   case quorums(SequenceNumber?)

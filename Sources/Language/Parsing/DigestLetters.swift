@@ -1,8 +1,8 @@
 /// The short names of digests, in order: A, B, …, Z, AA, AB and so on.
 ///
-/// They are capitals so that a digest is never mistaken for a value that an operation writes
-/// (`append x a`). Lower case is accepted too, so the sequence omits the words that can follow a
-/// digest in the language (`at`, `or`, …).
+/// The names are capitals so that they are never mistaken for stored values, such as the `a` in
+/// `append x a`. The parser also accepts them in lower case, so names that spell a keyword, such as
+/// `AT` or `OR`, are skipped.
 package enum DigestLetters {
   /// The language's keywords that cannot be used as digest names.
   private static let reserved = [

@@ -14,7 +14,7 @@ package struct LanguageError: Error, Hashable, Sendable, CustomStringConvertible
   package var suggestions: [String] = []
   package private(set) var kind: Kind = .other
 
-  /// The errors for which the prompt has advice.
+  /// The category of an error, which the command prompt uses to choose its advice.
   package enum Kind: Sendable { case unknownCommand, unknownNode, other }
 
   package func withKind(_ kind: Kind) -> LanguageError {
@@ -70,9 +70,10 @@ func editDistance(_ first: String, _ second: String) -> Int {
   return rowAbove[b.count]
 }
 
-/// Returns the first of the words closest in spelling to `misspelling`; nil if none is close.
+/// Returns the word whose spelling is closest to `misspelling`, or nil if none is close.
 ///
-/// An identical word is never suggested, because it was invalid in this position.
+/// On a tie, the earlier word wins. An exact match is never suggested, because the parser has just
+/// rejected that word.
 package func nearestWord(to misspelling: String, among words: [String]) -> String? {
   guard misspelling.unicodeScalars.count <= 40 else { return nil }
   // A punctuation mark is one edit away from every one-letter word, but resembles none of them.

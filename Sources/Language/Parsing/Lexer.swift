@@ -12,7 +12,8 @@ struct Lexer {
   private let line: Int
   /// The column of the first scalar, which is greater than one if the text is only part of a line.
   private let firstColumn: Int
-  /// Whether curly quotation marks and unusual spaces are ordinary letters.
+  /// Whether curly quotation marks and non-ASCII spaces are read as ordinary characters, rather
+  /// than as quotes and separators.
   private let isLiteral: Bool
   private var index = 0
   /// Whether the line contains a comment.
@@ -20,9 +21,10 @@ struct Lexer {
   /// The number of combining marks on the most recent letter.
   private var combiningMarkCount = 0
 
-  /// The maximum number of combining marks on one letter, from Unicode's stream-safe text format.
+  /// The maximum number of combining marks on one letter, as in Unicode's stream-safe text format.
   ///
-  /// No language needs a third as many, and string comparison takes time quadratic in their number.
+  /// String comparison takes quadratic time in the number of marks, and natural languages need
+  /// fewer than ten.
   private static let maxCombiningMarks = 30
 
   init(_ text: String, line: Int, firstColumn: Int = 1, isLiteral: Bool = false) {
@@ -32,7 +34,8 @@ struct Lexer {
     self.line = line
     self.isLiteral = isLiteral
     self.firstColumn = firstColumn + allScalars[..<command.startIndex].count
-    // A Markdown code fence counts as a comment, because saving the file again would drop it too.
+    // A Markdown code fence counts as a comment because, like a comment, it is lost when the file
+    // is saved again.
     hasComment = command.isEmpty && allScalars.contains { $0 == "`" || $0 == "~" }
   }
 
@@ -41,7 +44,9 @@ struct Lexer {
 
   private var column: Int { firstColumn + index }
 
-  /// All tokens of the line; what follows `#` is a comment, unless it is a message's number.
+  /// Returns all tokens of the line.
+  ///
+  /// A `#` starts a comment, unless it is part of a message number such as `#31`.
   mutating func tokens() throws(LanguageError) -> [Token] {
     var tokens: [Token] = []
     while index < scalars.count {
@@ -132,8 +137,8 @@ struct Lexer {
 
   /// The index of the quotation mark that closes the double quote at the current position.
   ///
-  /// A mark of the same kind, straight or curly, is preferred: `"a “b”"` and `“a "b"”` are one
-  /// string each, and so is `"a”`.
+  /// A closing mark of the same style (straight or curly) is preferred, so `"a “b”"` is one string.
+  /// If there is none, the other style can close the string, as in `"a”`.
   private var closingQuote: Int? {
     let opening: Unicode.Scalar = scalars[index]
     var otherKind: Int?

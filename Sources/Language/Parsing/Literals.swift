@@ -3,8 +3,8 @@ internal import PBFT
 /// The keywords that end a simple condition, and so must be quoted when used as a value.
 let conditionTerminators: Set<String> = ["and", "or", "within", "because", "say"]
 
-/// Returns the text unchanged if it is one plain word and does not end a condition; otherwise
-/// returns it quoted.
+/// Quotes the text, unless it is a single plain word that is not a keyword such as `and` or
+/// `within`.
 package func quotedIfNeeded(_ text: String) -> String {
   let isPlain = text.unicodeScalars.allSatisfy { scalar in
     ("a"..."z").contains(scalar) || ("A"..."Z").contains(scalar) || ("0"..."9").contains(scalar)

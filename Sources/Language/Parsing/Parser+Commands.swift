@@ -82,8 +82,10 @@ extension Parser {
     return .runUntil(condition, within: consume("within") ? try duration() : nil)
   }
 
-  /// Parses the arguments of `hold`: `#31` or `COMMIT R1>R2` holds one message, and `R1>R2` or
-  /// `every COMMIT R1>R2` holds all future matches.
+  /// Parses the arguments of `hold`.
+  ///
+  /// `#31` and `COMMIT R1>R2` hold back one message. `R1>R2` and `every COMMIT R1>R2` hold back all
+  /// future messages that match.
   private mutating func hold() throws(LanguageError) -> Command {
     if consume("every") { return .holdLink(try traffic()) }
     if let next, next.kind == .word, second?.kind != .sign || nextIsKind {
@@ -130,7 +132,7 @@ extension Parser {
 
   /// Parses groups of nodes, as in `R0 R1 alice | R2 R3`.
   ///
-  /// If `hasBridges` is true, a client may appear in several groups.
+  /// If `allowsSharedClients` is true, a client may appear in several groups.
   private mutating func groups(
     _ name: String, withBridges hasBridges: Bool = false
   ) throws(LanguageError) -> [[Principal]] {

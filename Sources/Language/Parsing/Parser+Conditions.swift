@@ -120,8 +120,8 @@ extension Parser {
     guard let token = next, token.kind != .sign,
       token.kind == .quoted || !conditionTerminators.contains(token.text.lowercased())
     else { return .accepted(request, result: nil) }
-    // The word `at` can be a result, but if an ordinary word follows it, the user meant a scope
-    // such as `at R1`.
+    // On its own, `at` could be the request's result. If another word follows, as in `at R1`, the
+    // user meant to name a replica, which is not allowed here.
     if nextIs("at"), let scopeToken = second, scopeToken.kind == .word,
       !conditionTerminators.contains(scopeToken.text.lowercased())
     {
@@ -180,18 +180,22 @@ extension Parser {
     }
   }
 
-  /// Whether the next words are `not yet`, which name a rule's verdict and are not a negation.
+  /// Whether the next words are `not yet`, which test that a protocol rule had to wait and do not
+  /// negate a condition.
   private var nextIsNotYet: Bool { nextIs("not") && second?.text.lowercased() == "yet" }
 
-  /// Whether a sequence number is next, which distinguishes the phase `accepted 1` from the rule
-  /// verdict `accepted back-off`.
+  /// Whether the next token is a sequence number.
+  ///
+  /// This distinguishes `accepted 1`, which names a Multi-Paxos phase, from `accepted back-off`,
+  /// which names a rule.
   private var nextIsNumber: Bool {
     guard let next, next.kind == .word else { return false }
     let digits = next.text.first?.lowercased() == "n" ? next.text.dropFirst() : next.text[...]
     return naturalNumber(digits) != nil
   }
 
-  /// Parses a comparison with a measure, such as `3`, `>= 3`, `= 3` or `<= 3`.
+  /// Parses the comparison, such as `3`, `>= 3` or `= 3`, that follows a numeric keyword such as
+  /// `view` or `executed`.
   private mutating func condition(
     on measure: Measure, _ replica: ReplicaID?
   ) throws(LanguageError) -> Condition {
