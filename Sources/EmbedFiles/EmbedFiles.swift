@@ -3,7 +3,8 @@ import PackagePlugin
 
 /// A build plugin that embeds text files in a target, as `Embedded.files`.
 ///
-/// The executable gets the scenarios in `demos` and the current commit. A library gets its `Assets`.
+/// The executable gets the scenarios in `demos` and the hash of the current Git commit. A library
+/// gets the files in its `Assets` folder.
 @main
 struct EmbedFiles: BuildToolPlugin {
   func createBuildCommands(context: PluginContext, target: any Target) throws -> [Command] {

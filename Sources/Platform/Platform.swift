@@ -1,8 +1,8 @@
 // Re-exports the system APIs that the executable needs: files, the environment and the C library.
 //
-// On Linux it uses FoundationEssentials, because full Foundation's locale data would make a
-// standalone binary four times as large. Apple platforms ship all of Foundation, so the binary
-// needs no copy.
+// On Linux this module uses FoundationEssentials, because full Foundation's locale data would make
+// a standalone binary four times as large. On Apple platforms, Foundation is part of the system and
+// adds nothing to the binary.
 
 #if canImport(FoundationEssentials)
   @_exported public import FoundationEssentials

@@ -91,7 +91,7 @@ extension CellBuffer {
   }
 }
 
-@Suite struct `Characters of every kind` {
+@Suite struct `Drawing Unicode characters of every kind` {
   @Test(arguments: GraphemeSample.all)
   func `each character takes its expected columns, alone and between others`(sample: GraphemeSample)
   {
@@ -156,7 +156,7 @@ extension CellBuffer {
     #expect(text.prefix(columns: 99) == text && text.suffix(columns: 99) == text)
   }
 
-  @Test func `ASCII mode replaces other characters with one question mark per column`() {
+  @Test func `ASCII mode replaces non-ASCII characters with one question mark per column`() {
     var buffer = CellBuffer(size: Size(columns: 12, rows: 1))
     buffer.put("a主é👩‍💻b", at: .zero)
 

@@ -34,7 +34,7 @@ import Testing
     if width >= count * 2 { #expect(widths.reduce(count - 1, +) == width) }
   }
 
-  @Test func `four panes at 80 columns are twenty wide`() {
+  @Test func `an 80-column region splits into four parts of 20 columns`() {
     #expect(screen.columns(4).map(\.x) == [0, 20, 40, 60])
     #expect(screen.rows(5).map(\.rows) == [5, 5, 5, 5, 4])
   }

@@ -9,7 +9,7 @@ import Testing
     ],
     sixteen: [.standard, TextAttributes(.index(4))], monochrome: [[], .reverse])
 
-  @Test func `a theme gives each role its attributes for the colour depth`() {
+  @Test func `a theme picks a style's colours according to the terminal's colour depth`() {
     let proposal = Style(Role(1))
 
     #expect(
@@ -19,12 +19,12 @@ import Testing
     #expect(theme.attributes(for: proposal, depth: .none) == TextAttributes(emphasis: .reverse))
   }
 
-  @Test func `a role that the theme does not define is drawn plain`() {
+  @Test func `a style that the theme does not define is drawn as plain text`() {
     #expect(theme.attributes(for: Style(Role(200)), depth: .indexed256).foreground == .index(255))
     #expect(Theme(name: "none").attributes(for: Style(Role(200)), depth: .sixteen) == .standard)
   }
 
-  @Test func `reversing an already reversed role cancels out, so a selection stays visible`() {
+  @Test func `applying reverse video to a style that is already reversed cancels it`() {
     let alarm = Style(Role(1))
 
     #expect(theme.attributes(for: alarm.reverse, depth: .none).emphasis == [])

@@ -19,7 +19,7 @@ import Testing
     }
   #endif
 
-  @Test func `the cost of a search step is a positive time`() throws {
+  @Test func `the search benchmarks report a positive time per step`() throws {
     let result = try Program.run("bench --only search-")
     #expect(result.status == 0)
     let costs = try benchmarkResults(result.output)
@@ -53,6 +53,7 @@ import Testing
   }
 
   private struct BenchmarkResult: Decodable {
+    /// The name of the measurement, such as `start-up`.
     let figure: String
     let value: Double
     let worst: Double?

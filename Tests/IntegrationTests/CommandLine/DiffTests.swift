@@ -20,7 +20,7 @@ import Testing
   }
 
   @Test(arguments: ["demos/1-normal-case.pbft", "demos/2-primary-crash.pbft"])
-  func `diff finds no difference between a scenario, itself and its trace`(demo: String) throws {
+  func `diff finds no difference between a scenario and its own trace`(demo: String) throws {
     let trace = try trace(of: demo, "a.jsonl")
     var outputs: Set<String> = []
     for (pathA, pathB) in [(demo, demo), (demo, trace), (trace, demo), (trace, trace)] {

@@ -1,8 +1,8 @@
 import Foundation
 import Testing
 
-/// Runs plain mode in a separate process, connected through pipes.
-@Suite struct `Plain mode in a separate process` {
+/// Runs the line-based `--plain` mode in a separate process, connected through pipes.
+@Suite struct `The line-based --plain mode in a separate process` {
   private func runPlainMode(
     _ lines: [String], _ arguments: String = "", in scratch: ScratchDirectory
   ) throws -> (status: Int32, output: String) {
@@ -12,7 +12,7 @@ import Testing
     )
   }
 
-  @Test func `plain mode answers piped input without a prompt or escape codes`() throws {
+  @Test func `--plain mode answers piped input without a prompt or escape codes`() throws {
     let scratch = try ScratchDirectory()
     let result = try runPlainMode(
       ["", "run until alice/1 accepted", "alice/1 accepted", "crsh R0", "page cluster"], in: scratch
@@ -25,7 +25,7 @@ import Testing
     #expect(result.output.utf8.allSatisfy { ($0 >= 32 && $0 != 127) || $0 == 10 })
   }
 
-  @Test func `plain mode plays a demo and autosaves the user's commands`() throws {
+  @Test func `--plain mode plays a demo and autosaves the user's commands`() throws {
     let scratch = try ScratchDirectory()
     let session = "\(scratch.path)/saved.pbft"
     let result = try runPlainMode(
@@ -72,7 +72,7 @@ import Testing
     #expect(result.status == 0, "\(result.output)")
   }
 
-  @Test func `the last session can be resumed in plain mode`() throws {
+  @Test func `the last session can be resumed in --plain mode`() throws {
     let scratch = try ScratchDirectory()
     _ = try runPlainMode(["step 4", "crash R3"], in: scratch)
     let input = try scratch.file("where\nback 1\n", "more")
@@ -110,7 +110,7 @@ import Testing
         "the screenshot was not saved: pbftscope-main-1-cluster.svg: cannot be written: "))
   }
 
-  @Test func `plain mode flushes each answer before reading the next line`() throws {
+  @Test func `--plain mode flushes each answer before reading the next line`() throws {
     let scratch = try ScratchDirectory()
     let result = try Program.shell(
       "( ( printf 'R0 crashed\\n'; sleep 8 ) | XDG_STATE_HOME='\(scratch.path)' '\(Program.path)' --plain"
@@ -118,7 +118,7 @@ import Testing
     #expect(result.status == 0, "\(result.output)")
   }
 
-  @Test func `an answered command is already autosaved if the program is killed right after`()
+  @Test func `a command is autosaved before its output appears, so a kill cannot lose it`()
     throws
   {
     for steps in 1...8 {
@@ -152,7 +152,7 @@ import Testing
     }
   }
 
-  @Test func `without a terminal, the program suggests plain mode`() throws {
+  @Test func `without a terminal, the program suggests the --plain option`() throws {
     let result = try Program.run("demos/1-normal-case.pbft")
     #expect(result.status == 2)
     #expect(result.output.contains("`pbftscope --plain demos/1-normal-case.pbft`"))

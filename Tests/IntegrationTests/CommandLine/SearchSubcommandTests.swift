@@ -105,7 +105,7 @@ import Testing
     #expect(try JSON(parsing: Array(result.output.utf8)).text + "\n" == result.output)
   }
 
-  @Test func `in plain mode, search explains the attack and switches to its branch`() throws {
+  @Test func `in --plain mode, search explains the attack and switches to its branch`() throws {
     let result = try Program.shell(
       "printf 'search --byzantine 2\\nviolated agreement\\nneeded\\n' | '\(Program.path)' --plain --no-journal"
     )

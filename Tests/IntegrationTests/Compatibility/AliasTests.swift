@@ -26,7 +26,7 @@ import Testing
   }
 
   @Test(arguments: [("beside", "compare"), ("page ladder", "tab ladder")])
-  func `old command names give the same output as new ones in plain mode`(old: String, new: String)
+  func `old command names give the same output as new ones in --plain mode`(old: String, new: String)
     throws
   {
     let outputs = try [old, new].map {

@@ -5,7 +5,9 @@ import Simulation
 import Testing
 
 @Suite struct `The engine revision` {
-  /// The pinned hashes may be rewritten for an edited demo; for a changed engine, raise the revision first.
+  /// Update the recorded hashes freely after editing a demo.
+  ///
+  /// If they changed because the simulation did, raise `engineRevision` first.
   @Test func `every lesson's event hash matches the one pinned for this engine revision`() throws {
     var text =
       "# If these change because the engine did, raise engineRevision.\nrevision \(engineRevision)\n"

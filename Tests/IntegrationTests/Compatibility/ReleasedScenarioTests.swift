@@ -20,7 +20,7 @@ import Testing
     }
   }
 
-  @Test func `an old scenario gets working advice to disable the reconnect rule`() throws {
+  @Test func `an old scenario that fails because of the "reconnect" rule is told to disable it`() throws {
     let text = try RepositoryFiles.text(of: "\(folder)/resend.pbft")
     for command in ["run", "check"] {
       let result = try run(text, command)
@@ -30,7 +30,7 @@ import Testing
     #expect(try !run(text + "expect R0 crashed\n").output.contains("earlier release"))
   }
 
-  @Test func `a scenario that relies on the old timers gets working advice to add compat=0.1`()
+  @Test func `a scenario that relies on the old timers fails with advice to add compat=0.1`()
     throws
   {
     let text = "fire R1 resend\nexpect not R1 sent STATUS\n"
@@ -50,7 +50,7 @@ import Testing
     #expect(try run(text.replacing("\nworld ", with: "\nworld compat=93a83adb ")).status == 1)
   }
 
-  @Test func `a scenario that expects a stored request to be fetched is advised to add compat=0.3`()
+  @Test func `a scenario that relies on the old request fetching gets advice to add compat=0.3`()
     throws
   {
     let text = try RepositoryFiles.text(
@@ -93,6 +93,8 @@ import Testing
     #expect(result.output.contains("in line 1, write `partition R3 alice bob | R0 R1 R2`"))
   }
 
+  // A replica's verdict is "refused" for a rejected message, "nothing new" for a redundant one, and
+  // "not yet" for a condition that is still unmet.
   @Test(arguments: [
     ("expect R1 nothing new one-pre-prepare", true),
     ("expect R2 nothing new one-pre-prepare", false),
@@ -103,7 +105,7 @@ import Testing
     ("expect R1 not yet join", false), ("expect not not yet join", true),
     ("expect R1 refused committed", false),
   ])
-  func `expectations distinguish the verdicts "refused", "nothing new" and "not yet"`(
+  func `expect lines distinguish rejected messages, redundant ones and unmet conditions`(
     line: String, passes: Bool
   ) throws {
     let result = try run(duplicateScenario + "run 1s\n\(line)\n")

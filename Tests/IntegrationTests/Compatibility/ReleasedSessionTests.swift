@@ -57,13 +57,13 @@ import Testing
     ("4009fe6/sessions/partition-heal", true), ("07f9d94/sessions/partition-heal", false),
     ("4009fe6/sessions/primary-restart", false), ("4009fe6/corrected/demo-stable-checkpoint", true),
   ])
-  func `the reconnect rule is disabled only for old sessions that require it`(
+  func `the "reconnect" rule is disabled only for old sessions whose replay needs it off`(
     name: String, isOff: Bool
   ) throws {
     #expect(try read(name).history.world.rulesOff.contains(.reconnect) == isOff)
   }
 
-  @Test func `every way of opening an old session reports that its replay differs`() throws {
+  @Test func `every way of opening an old session reports a replay that differs from the record`() throws {
     let scratch = try ScratchDirectory()
     let text = try RepositoryFiles.text(
       of: "Tests/Released/4009fe6/corrected/demo-stable-checkpoint.pbft")

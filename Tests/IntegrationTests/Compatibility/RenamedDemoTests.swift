@@ -21,7 +21,7 @@ import Testing
       String.init)
   }
 
-  @Test func `every released demo name leads to a demo with the same number`() throws {
+  @Test func `every demo name from an earlier release maps to a demo with the same number`() throws {
     let names = try releasedLines(of: "demos.txt")
     #expect(names.count > 150)
     for name in names {
@@ -31,7 +31,7 @@ import Testing
     }
   }
 
-  @Test func `every released topic keyword selects the same question`() throws {
+  @Test func `every lesson topic keyword from an earlier release keeps its meaning`() throws {
     let lines = try releasedLines(of: "topics.txt")
     #expect(lines.count == 31)
     for line in lines {
@@ -44,7 +44,7 @@ import Testing
   @Test(arguments: [
     "19-amnesia", "demos/19-amnesia.pbft", RepositoryFiles.path("demos/19-amnesia.pbft"),
   ])
-  func `a former name or path works as an argument and at the prompt`(name: String) throws {
+  func `a demo's former name or path works as an argument and at the prompt`(name: String) throws {
     #expect(try run("run '\(name)'") == run("run 19-lost-disk"))
     let output = try run("--plain --no-journal", input: "open \"\(name)\"\\nload \"\(name)\"\\n")
     #expect(output.contains("opened: ") && output.contains("loaded: "), "\(output)")
@@ -72,7 +72,7 @@ import Testing
   }
 
   @Test(arguments: [false, true])
-  func `a solved list with former names keeps its entries and best results`(hasOldCopy: Bool) throws
+  func `the list of solved exercises keeps its entries when exercises are renamed`(hasOldCopy: Bool) throws
   {
     if hasOldCopy {
       _ = try run("demos --copy demos")

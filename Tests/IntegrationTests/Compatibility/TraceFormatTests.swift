@@ -45,7 +45,7 @@ import Testing
     )
   }
 
-  @Test func `the trace has fields for MACs, claims and reply kinds only when they are in use`()
+  @Test func `the trace has fields for MACs and optimisations only when they are enabled`()
     throws
   {
     let run = """
@@ -126,7 +126,7 @@ import Testing
     #expect(try comparisonTrace == traceText("world protocol=\(name)\n" + failover))
   }
 
-  @Test func `tracing a comparison lists the protocols that can be selected`() throws {
+  @Test func `tracing a scenario with several protocols lists the ones that can be traced`() throws {
     let run = "run \(try scratch.file("beside vr paxos\n" + failover)) --trace /dev/null"
     #expect(
       try Program.run(run).output.contains("tracing vr; --trace-protocol selects one of vr, paxos"))
@@ -134,12 +134,13 @@ import Testing
     #expect(wrong.status == 2 && wrong.output.contains("runs only vr, paxos"))
   }
 
-  @Test func `diff matches an earlier release's trace despite fields added since`() throws {
+  @Test func `diff accepts an earlier release's trace that lacks newer fields`() throws {
     let old = "Tests/Released/07f9d94/short"
     #expect(try Program.run("diff \(old).jsonl \(old).pbft").output == "same: 2 steps\n")
   }
 
-  /// If the events of a run change, raise `engineRevision` as well.
+  /// When updating these checksums because the events of a run changed, also raise
+  /// `engineRevision`.
   @Test(arguments: [
     ("world protocol=vr", "3939950711 34383"), ("world protocol=paxos", "88808417 33817"),
     ("world spare=2\nrequest admin members 0: +R4 -R3\nrun 3s", "2592712820 334039"),

@@ -37,10 +37,11 @@ private struct TracedVotes {
 
   init(_ header: `JSON traces`.Line) throws { quorum = try #require(header["q"] as? Int) }
 
-  /// Records a trace line and, if it claims a quorum, returns the votes received and the votes
-  /// needed; otherwise returns nil.
+  /// Records a trace line.
   ///
-  /// A replica does not send itself its own vote, so a quorum of q needs q - 1 received votes.
+  /// If the line reports that a replica reached a quorum, returns the numbers of votes received and
+  /// needed; otherwise returns `nil`. A replica does not send itself its own vote, so a quorum of q
+  /// needs q - 1 received votes.
   mutating func read(_ line: `JSON traces`.Line) -> (votes: Int, need: Int)? {
     if line["kind"] as? String == "receive" { received.append(line) }
     let values = line["values"] as? `JSON traces`.Line ?? [:]

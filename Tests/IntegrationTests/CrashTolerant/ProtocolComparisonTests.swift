@@ -26,12 +26,12 @@ import Testing
       Issue.record("\(path): line \(outcome.line): \(outcome.text): \(outcome.failure ?? "")")
     }
     #expect(player.outcomes.count >= 2)
-    // Each additional protocol that the scenario names must get a mirror simulation.
+    // Each additional protocol that the scenario names must get a simulation of its own (a mirror).
     #expect(player.mirrors.count == scenario.otherProtocols.count)
   }
 
-  /// Counts the messages of one fault-free request, and the further ones that announce the commit
-  /// to the followers.
+  /// Counts the messages of one fault-free request, first until the client has its result, then
+  /// including the COMMITs sent to the followers.
   @Test(arguments: [
     (ReplicationProtocol.vr, 3), (.vr, 5), (.vr, 7), (.paxos, 3), (.paxos, 5), (.paxos, 7),
   ])
@@ -53,7 +53,7 @@ import Testing
     #expect(world.copiesSent == 2 * n * n - n + 1)
   }
 
-  /// R0 has crashed, and all links have the same latency.
+  /// Counts the messages that replace the crashed leader R0, with the same latency on all links.
   @Test func `a leader change takes 7 messages in VR, 3 in Multi-Paxos and 12 in PBFT`() throws {
     func count(_ replicationProtocol: ReplicationProtocol, _ kinds: [Message.Kind]) throws -> Int {
       var configuration = Configuration(settings: Settings(of: replicationProtocol), scheme: .ideal)

@@ -31,7 +31,7 @@ import Testing
     ("beside pbft vr pbft", "pbft is named twice"),
     ("beside pbft vr\nin raft crash R0", "\"raft\" is not a protocol"),
   ])
-  func `a term of another protocol gets a one-line error with the valid choices`(
+  func `using another protocol's setting, rule or message gives a one-line error`(
     source: String, expectedText: String
   ) throws {
     let message = try errorMessage(for: source)

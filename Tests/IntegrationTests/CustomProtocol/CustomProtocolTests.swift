@@ -27,8 +27,9 @@ import Testing
     }
   }
 
-  /// Returns a run with every fault that the sequencer protocol survives: lost messages, and
-  /// crashes followed by restarts.
+  /// Returns a run with lost messages and with crashes followed by restarts.
+  ///
+  /// These are all the faults that the test protocol in `SequencerReplica` survives.
   private static func runWithFaults(_ nodeType: any Node.Type, seed: UInt64) throws -> History {
     var history = history(seed: seed, playedBy: nodeType)
     try history.perform(.lose(LinkPattern(from: nil, to: nil), percent: 20))
@@ -50,7 +51,7 @@ import Testing
   }
 
   @Test(arguments: 1...50 as ClosedRange<UInt64>)
-  func `the sequencer protocol survives message loss and restarts without a violation`(
+  func `the custom test protocol survives message loss and restarts without a violation`(
     seed: UInt64
   ) throws {
     let world = try Self.runWithFaults(SequencerReplica<InOrder>.self, seed: seed).world
@@ -148,8 +149,10 @@ import Testing
 }
 
 @Suite struct `Random input with protocols other than PBFT` {
-  /// Returns a model that, depending on the seed, runs the test-only sequencer protocol, VR,
-  /// Multi-Paxos, or a comparison of VR, PBFT and Multi-Paxos.
+  /// Returns a model whose protocol depends on the seed.
+  ///
+  /// It runs the test protocol in `SequencerReplica`, VR, Multi-Paxos, or VR, PBFT and Multi-Paxos
+  /// side by side.
   private static func model(_ seed: UInt64) throws -> Model {
     switch seed % 4 {
     case 0:
@@ -230,8 +233,10 @@ private struct WrappedReplica: Node {
 
   var executed: SequenceNumber { replica.lastExecuted }
   var state: Snapshot { replica.state }
+  /// The replica's view, and whether it is active in that view.
   var stand: ViewStatus? { ViewStatus(replica.view, isActive: replica.isActive) }
 
+  /// The summary of the replica that the screen displays.
   var portrait: NodeSummary {
     NodeSummary(
       leads: replica.isPrimary, role: "", columns: [], numbers: [])

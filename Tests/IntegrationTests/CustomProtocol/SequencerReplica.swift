@@ -6,11 +6,11 @@ protocol OrderingPolicy: Sendable { static var executesInOrder: Bool { get } }
 enum InOrder: OrderingPolicy { static let executesInOrder = true }
 enum OutOfOrder: OrderingPolicy { static let executesInOrder = false }
 
-/// A replica of the smallest protocol that replicates a service: R0 assigns the order, and every
-/// replica executes and replies.
+/// A replica of a minimal replication protocol: R0 orders the requests, and every replica executes
+/// them and replies.
 ///
-/// There are no votes and no views, so it tolerates neither a Byzantine fault nor a crash of R0. R0
-/// resends a lost message on request.
+/// The protocol has no votes and no views, so it tolerates neither a Byzantine fault nor a
+/// permanent crash of R0. R0 resends lost proposals when a replica asks.
 struct SequencerReplica<Execution: OrderingPolicy>: Node {
   static var protocolName: String { "telling" }
 
@@ -53,7 +53,7 @@ struct SequencerReplica<Execution: OrderingPolicy>: Node {
 
   var executed: SequenceNumber { SequenceNumber(executedBatches.count) }
 
-  /// Always nil, because this protocol has no views.
+  /// The replica's view status, which is always `nil` because this protocol has no views.
   var stand: ViewStatus? { nil }
 
   // MARK: Messages
@@ -77,7 +77,8 @@ struct SequencerReplica<Execution: OrderingPolicy>: Node {
     if let last = state.replies[request.client], request.timestamp <= last.timestamp {
       switch link {
       case .client: reply(request, last.result, &effects)
-      // A replica that forwards an executed request has missed its proposal.
+      // If a replica forwards a request that is already executed here, that replica has missed a
+      // proposal.
       case .replica(let other): if isLeader { resendAllProposals(to: other, &effects) }
       }
       return RuleResult(
@@ -163,6 +164,7 @@ struct SequencerReplica<Execution: OrderingPolicy>: Node {
 
   // MARK: Display
 
+  /// The summary of the replica's role and log that the screen displays.
   var portrait: NodeSummary {
     let executed = executedBatches.enumerated().map { index, batch in
       NodeSummary.LogRow(SequenceNumber(index + 1), batch.digest, [.reached, .reached])

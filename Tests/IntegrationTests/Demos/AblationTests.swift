@@ -5,9 +5,9 @@ import Scenarios
 import Simulation
 import Testing
 
-/// Each scenario in `demos/rules` disables one rule to show why it is needed.
+/// Each scenario in `demos/rules` disables one protocol rule to show why the rule is needed.
 ///
-/// The same scenario with the rule enabled is its control.
+/// For comparison, the tests also run each scenario with the rule enabled (the control run).
 @Suite struct `Demos that disable one rule` {
   /// The one demo that disables no rule, and instead makes more than f replicas faulty.
   static let moreThanF = "demos/rules/more-than-f.pbft"
@@ -42,7 +42,7 @@ import Testing
   /// Violations of `withinWindow` are ignored, because a sequence number outside the watermarks
   /// concerns memory use, not safety.
   @Test(arguments: try RepositoryFiles.ruleDemos())
-  func `a rule demo violates an invariant exactly if its rule protects safety`(path: String) throws
+  func `a demo violates an invariant if and only if its disabled rule protects safety`(path: String) throws
   {
     guard let rule = Self.rule(of: path) else { return }
     var player = ScenarioPlayer(try Self.scenario(path))
@@ -88,7 +88,7 @@ import Testing
   }
 
   @Test(arguments: try RepositoryFiles.ruleDemos())
-  func `each rule demo passes its control checks when the rule is enabled`(path: String) throws {
+  func `each rule demo shows correct behaviour when its rule is enabled again`(path: String) throws {
     let scenario = try Self.scenario(path)
     var player = ScenarioPlayer(scenario, isControlRun: true)
     try player.play()
@@ -97,13 +97,13 @@ import Testing
         "\(path), with all rules: line \(outcome.line): \(outcome.text): \(outcome.failure ?? "")")
     }
     #expect(!player.outcomes.isEmpty)
-    // Two faulty replicas out of four break safety under any rules; that demo's `control` line
-    // comes before the second fault.
+    // The demo with two faulty replicas out of four violates safety even with all rules enabled.
+    // Its `control` check passes because it comes before the second fault.
     if path != Self.moreThanF { #expect(player.history.world.violations.isEmpty) }
   }
 
   @Test(arguments: try RepositoryFiles.ruleDemos())
-  func `each rule demo has narration and stops, and survives printing and reparsing`(
+  func `each rule demo has narration and pauses, and is unchanged by printing and reparsing`(
     path: String
   ) throws {
     let scenario = try Self.scenario(path)

@@ -2,7 +2,7 @@ import Foundation
 import Testing
 
 @Suite struct `The demo list and help for new users` {
-  @Test func `the demos command lists the core lessons first and each demo once under a topic`()
+  @Test func `the demos command lists every demo once, grouped by topic`()
     throws
   {
     let lines = try Program.run("demos").output.split(separator: "\n")
@@ -16,7 +16,7 @@ import Testing
       try RepositoryFiles.demos() + RepositoryFiles.exercises() + RepositoryFiles.ruleDemos()
     #expect(names.map { "demos/\($0).pbft" }.sorted() == files.sorted())
     #expect(!topics.contains("Scenarios without a topic"))
-    // Each topic is one unbroken run of lines.
+    // The demos of each topic are listed consecutively.
     #expect(zip(topics, topics.dropFirst()).count { $0 != $1 } == Set(topics).count - 1)
     let topic = Dictionary(uniqueKeysWithValues: zip(names, topics))
     for name in ["10-computing-set-o", "exercises/24-old-certificate", "rules/highest-view"] {

@@ -30,7 +30,7 @@ import Testing
   }
 
   @Test(arguments: try RepositoryFiles.demos())
-  func `each demo has a title, narration and stops`(demo: String) throws {
+  func `each demo has a title, narration and at least four pauses`(demo: String) throws {
     let scenario = try Scenario(parsing: RepositoryFiles.text(of: demo))
     #expect(scenario.title != nil)
     var narrationCount = 0
@@ -53,7 +53,7 @@ import Testing
     let end = history.step
     let last = Trace.lines(of: history.traceEvents(of: end))
     let replicas = history.world.replicas
-    // Go back one step and then fifteen at once, because every backward move replays from the last
+    // Rewind in large jumps to save time, because every backward move replays from the last
     // snapshot.
     while history.back() { history.seek(max(history.step - 15, 0)) }
     #expect(history.step == 0)

@@ -21,7 +21,7 @@ import Testing
     ("a.md", "```mermaid"),
     ("a.puml", "@startuml"), ("a.cast", "{\"version\":2,"),
   ])
-  func `the extension picks the format, and two runs give the same bytes`(
+  func `the file extension selects the export format`(
     name: String, start: String
   ) throws {
     #expect(try run("export 1 --to 40 -o \(name)") == (0, ""))
@@ -94,7 +94,7 @@ import Testing
     #expect(try files == ["a.html", "a.pbft"])
   }
 
-  @Test func `exporting the course does not overwrite a file that is not an export`() throws {
+  @Test func `export --course does not overwrite a file that is not an earlier export`() throws {
     _ = try scratch.file("<p>My page</p>", "index.html")
     let result = try run("export --course -o .")
     #expect(

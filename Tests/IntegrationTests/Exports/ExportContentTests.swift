@@ -17,7 +17,7 @@ import Testing
 /// `make check-exports` also runs them through the real tools for each format.
 @Suite struct `Exported runs` {
   @Test(arguments: Seeds.part(0, of: 1, outOf: 12))
-  func `the export of a random run has one arrow for each message copy sent`(seed: UInt64) throws {
+  func `the export of a random run has one arrow per message and recipient`(seed: UInt64) throws {
     let walk = RandomWalk.outcome(of: seed, mixed: true)
     let replicationProtocol = ReplicationProtocol.allCases[
       seed % 4 == 0 ? 1 : seed % 4 == 1 ? 2 : 0]
@@ -45,7 +45,7 @@ import Testing
   }
 
   @Test(arguments: ["2-primary-crash", "13-falling-behind", "26-adding-a-replica", "35-why-macs"])
-  func `every format shows the same messages`(demo: String) throws {
+  func `every export format shows the same messages`(demo: String) throws {
     let run = try ExportedRun(demo: demo)
     for options in ["--to 150", "--to 150 --housekeeping", "--seq 2", "--view 0 --from 20 --to 90"]
     {
@@ -117,7 +117,7 @@ import Testing
     "5-what-if", "15-back-off", "27-removing-the-primary", "33-vr-and-paxos-diverge",
     "37-a-stale-read",
   ])
-  func `the export of a lesson that switches branches shows each stop at the right step`(
+  func `an exported lesson with several branches shows each pause at the right step`(
     demo: String
   ) throws {
     let run = try ExportedRun(demo: demo)
@@ -138,7 +138,7 @@ import Testing
   @Test(arguments: [
     "1-normal-case", "2-primary-crash", "3-delayed-link", "4-equivocation", "9-checkpoints",
   ])
-  func `at each lesson stop, the web page shows the same diagram as the Diagram tab`(demo: String)
+  func `at each pause in a lesson, the web page shows the same diagram as the Diagram tab`(demo: String)
     throws
   {
     let run = try ExportedRun(demo: demo)
@@ -163,7 +163,7 @@ import Testing
     #expect(compared > 4)
   }
 
-  @Test func `compared protocols are all exported`() throws {
+  @Test func `the export of a protocol comparison includes every protocol`() throws {
     let run = try ExportedRun(demo: "32-byzantine-fault-compared")
     for format in [ExportFormat.svg, .mermaid, .plantuml] {
       let text = try run.fittingText(format, "--branch main --to 31")
@@ -174,7 +174,7 @@ import Testing
     #expect(try run.page().frames.allSatisfy { ($0[7] as? [Any])?.count == 3 })
   }
 
-  @Test func `a web page has a buffered message's final verdict, but no speaker's notes`()
+  @Test func `an exported web page shows the final outcome of a message buffered for a later view`()
     throws
   {
     let run = try ExportedRun(demo: "4-equivocation")
@@ -213,7 +213,7 @@ import Testing
     #expect(try run.titles("--seq 40").allSatisfy { $0.hasPrefix("Seq 40 in view") })
   }
 
-  @Test func `stops and notes are exported despite a deleted branch and a shortened recording`()
+  @Test func `a lesson's remaining pauses and notes are exported after a branch is deleted`()
     throws
   {
     let run = try ExportedRun(
@@ -243,7 +243,7 @@ import Testing
     #expect(try run.text(.mermaid, "--to 9").contains("title run\n"))
   }
 
-  @Test func `exporting a late range keeps its view and the messages held back before it`() throws {
+  @Test func `the export of a range of steps includes messages held back before that range`() throws {
     let run = try ExportedRun(
       scenario: """
         world scheme=ideal clients=2
@@ -286,7 +286,7 @@ import Testing
 
   @Test
   func
-    `an export marks the forgery as the conflict, and omits an exercise's solution`()
+    `of two conflicting PRE-PREPAREs, an export draws only the forged one dashed`()
     throws
   {
     let forged = try ExportedRun(

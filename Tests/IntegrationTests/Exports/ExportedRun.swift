@@ -24,7 +24,7 @@ struct ExportedRun {
 
   /// Returns the export in the given format.
   ///
-  /// The options are written as at the prompt.
+  /// `options` holds the flags of the `export` command, such as `--seq 1 --to 20`.
   func text(_ format: ExportFormat, _ options: String = "") throws -> String {
     guard
       case .export(_, let options) = try FileCommand(
@@ -73,12 +73,14 @@ struct ExportedRun {
   }
 }
 
+/// The JSON data embedded in an exported web page.
 struct PageContent {
   let data: [String: Any]
 
   var frames: [[Any]] { data["frames"] as? [[Any]] ?? [] }
   var texts: [String] { data["texts"] as? [String] ?? [] }
   var steps: [Int] { frames.compactMap { $0[1] as? Int } }
+  /// The indices of the lesson pauses that the page shows.
   var stops: [Int] { frames.compactMap { $0[3] as? Int } }
   var branches: [String] {
     (data["parts"] as? [[String: Any]] ?? []).compactMap { $0["branch"] as? String }

@@ -63,7 +63,7 @@ import Testing
     }
   }
 
-  @Test func `plain mode accepts UTF-16 input with code fences and typographic characters`() throws
+  @Test func `--plain mode accepts UTF-16 input with code fences and typographic characters`() throws
   {
     func output(_ text: String, _ encoding: String.Encoding) throws -> String {
       try Program.shell("'\(Program.path)' --plain < \(try file(text, encoding, "in"))").output
@@ -88,7 +88,7 @@ import Testing
 
   private static let session = "world seed=1\nsession 1 \"0.1\"\nrequest alice get x\n"
 
-  @Test func `resume appends after a complete last line without a line break`() throws {
+  @Test func `resume can append to a session file that lacks a final line break`() throws {
     let text = Self.session + "note \"my last words\""
     let path = try scratch.file(text)
     #expect(try resume(path, typing: "crash R2").contains("note: my last words"))

@@ -9,7 +9,7 @@ import Testing
 
   private let scenarioPath = "demos/1-normal-case.pbft"
 
-  /// Checks that every command except `reader` rejects the file with an error that contains
+  /// Checks that every command except `validCommand` rejects the file with an error that contains
   /// `words`.
   private func expectRejected(_ path: String, _ words: [String], except reader: String? = nil)
     throws

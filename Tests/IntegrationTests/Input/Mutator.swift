@@ -1,6 +1,8 @@
 import PBFT
 
-/// Makes damaged copies of sample files, the same ones for the same seed.
+/// Makes randomly damaged copies of sample files.
+///
+/// The same seed always produces the same copies.
 struct Mutator {
   private let samples: [[UInt8]]
   private var random: SplitMix64

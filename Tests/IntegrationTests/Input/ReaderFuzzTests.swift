@@ -14,11 +14,12 @@ import Testing
 /// `PBFT_FUZZ_SECONDS=600` keeps trying further seeds for that many seconds, and prints each seed
 /// before trying it. `PBFT_SEED` alone prints and reads the file for that one seed. If both are
 /// set, `PBFT_SEED` is the first seed.
-@Suite struct `Fuzzed readers` {
+@Suite struct `Fuzzing the file parsers` {
   private static let seconds = ProcessInfo.processInfo.environment["PBFT_FUZZ_SECONDS"]
     .flatMap { Int($0) }
 
-  /// Reads damaged samples; `read` returns whether it accepted one.
+  /// Passes randomly damaged copies of the samples to `read`, which returns whether it accepted the
+  /// copy.
   private func fuzz(_ samples: [String], count: Int, read: ([UInt8], UInt64) -> Bool) {
     let samples = samples.map { Array($0.utf8) }
     let start = ContinuousClock.now
@@ -54,9 +55,11 @@ import Testing
     }
   }
 
-  /// A case found by the fuzzer: a replica accepts the proof of a new epoch (membership) while it
-  /// lacks the proof of its current one.
-  @Test func `a replica can leave an epoch that it entered without a proof`() throws {
+  /// Reproduces a case that the fuzzer found.
+  ///
+  /// An epoch is the period of one cluster membership. A replica accepts the proof that starts a
+  /// new epoch while it lacks the proof for its current epoch.
+  @Test func `a replica handles a reconfiguration although it has no proof of the previous one`() throws {
     let demo = try RepositoryFiles.text(of: "demos/rules/change-at-checkpoint.pbft")
     var player = ScenarioPlayer(
       try Scenario(parsing: demo.replacing("hold every COMMIT *>* n1", with: "")))
@@ -90,7 +93,8 @@ import Testing
     }
   }
 
-  /// A trap here would leave a whole class without grades.
+  /// Grading must survive any submission, because one crash would leave all students without
+  /// grades.
   @Test func fuzzSubmissions() throws {
     let scenarios = try RepositoryFiles.exercises().map {
       try Scenario(parsing: RepositoryFiles.text(of: $0))

@@ -3,32 +3,33 @@ import Explanations
 import PBFT
 import Simulation
 
-/// Example sentences for the rule catalogue, collected from real runs.
+/// Example sentences for the manual's rule catalogue, collected from real runs.
 ///
-/// It keeps the first sentence for each verdict of each rule, and for each kind of reason for
-/// waiting.
+/// The first sentence seen is kept for each outcome of each rule (such as accepted or rejected),
+/// and for each kind of reason for waiting.
 struct CatalogueExamples: Hashable, Sendable {
   private var verdicts: [RuleResult: String] = [:]
   private var reasons: [Reason.Topic: String] = [:]
 
-  /// The first sentence about this verdict of a rule, or nil.
+  /// The first recorded sentence in which the rule gave this verdict, or `nil` if there is none.
   subscript(rule: Rule, verdict: Verdict) -> String? { verdicts[RuleResult(rule, verdict)] }
 
   /// The first sentence about this kind of reason for waiting, or nil.
   subscript(topic: Reason.Topic) -> String? { reasons[topic] }
 
-  /// Records the rule result in a trace event, if it has one.
+  /// Records example sentences for the rule check that a trace event reports, if any.
   mutating func record(_ traceEvent: TraceEvent, _ formatter: EventFormatter) {
     guard let (result, kind) = traceEvent.kind.decision else { return }
     record(result, of: kind, formatter)
   }
 
-  /// Records a rule result and every result that it implies.
+  /// Records an example sentence for the result of a rule check, and for each other result that it
+  /// implies.
   mutating func record(
     _ result: RuleResult, of kind: Message.Kind? = nil, _ formatter: EventFormatter
   ) {
     result.conclusions(of: kind) { conclusion in
-      // For a rule that other protocols share with PBFT the example comes from PBFT.
+      // If another protocol shares a rule with PBFT, take the example from a PBFT run.
       guard formatter.protocol == .pbft || !conclusion.rule.applies(to: .pbft) else { return }
       let key = RuleResult(conclusion.rule, conclusion.verdict)
       if verdicts[key] == nil { verdicts[key] = formatter.sentence(conclusion) }

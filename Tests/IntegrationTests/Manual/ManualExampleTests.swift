@@ -19,7 +19,7 @@ import Testing
     #expect(!isSession || result.output.contains(": 2 of 2 expectations held, 9 steps"))
   }
 
-  /// A command that would open the screen runs in plain mode instead.
+  /// Examples that would open the full-screen interface are run with `--plain` instead.
   @Test(arguments: try ManualPage.all().flatMap { $0.blocks("sh") })
   func `every shell example in the manual succeeds`(block: String) throws {
     let scratch = try ScratchDirectory()
@@ -43,7 +43,8 @@ import Testing
     #expect(rows.count > 100)
     for row in rows where row.section != Self.interactive {
       let first = try #require(row.lines.first, "\(row.syntax) has no example")
-      // The line is part of the complete lesson or exercise above it, which is checked whole.
+      // Skip an example that is quoted from the complete lesson or exercise above the table.
+      // Another test checks that whole scenario.
       if ["Lessons", "Exercises"].contains(row.section), row.setUp.contains("\(first)\n") {
         continue
       }
@@ -58,7 +59,7 @@ import Testing
     }
   }
 
-  @Test func `interactive commands work at a stop of the example lesson or exercise`() throws {
+  @Test func `the manual's interactive commands work in its example lesson or exercise`() throws {
     let page = try ManualPage("Scenario-language")
     var stops: [Model] = []
     for scenario in try page.blocks("pbft").suffix(2).map({ try Scenario(parsing: $0) }) {
@@ -79,7 +80,8 @@ import Testing
         var model = stop
         return lines.allSatisfy { line in
           for character in ":" + line { _ = model.update(.key(.character(character))) }
-          // A command about files is handed to the executable.
+          // A file command returns an effect for the executable to perform, which counts as success
+          // here.
           guard model.update(.key(.enter)) == .none else { return true }
           return model.isPromptOpen == false && model.notice?.isError != true
         }

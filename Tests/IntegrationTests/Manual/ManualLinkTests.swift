@@ -37,7 +37,7 @@ import Testing
     #expect(try scratch.text(of: "manual/Tutorial.md").contains("](../pictures/tutorial-step.svg)"))
   }
 
-  @Test func `every page is linked, and the README links to and agrees with the contents`() throws {
+  @Test func `every manual page is linked, and the README matches the table of contents`() throws {
     let index = try ManualPage("Manual")
     let table = index.text.drop { $0 != "|" }.replacing("](", with: "](\(ManualPage.folder)/")
     let readme = try ManualPage(path: "README.md")

@@ -4,7 +4,7 @@ import Foundation
 struct ManualPage: CustomStringConvertible, Sendable {
   static let folder = "Sources/pbftscope/Manual.docc"
 
-  /// A table row whose last column is headed Example.
+  /// A row of a table whose last column has the heading "Example".
   struct Row {
     let section: String
     /// The code spans of the first column.

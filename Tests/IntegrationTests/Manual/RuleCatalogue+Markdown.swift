@@ -128,7 +128,7 @@ extension RuleCatalogue {
     return lines
   }
 
-  /// The heading above the behaviours that need this role.
+  /// Returns the heading for the Byzantine behaviours that a replica can show in the given role.
   private static func heading(_ role: FaultKind.Role) -> String {
     switch role {
     case .primary: "As the primary"

@@ -1,7 +1,8 @@
 import Foundation
 import Testing
 
-/// Tests every option that writes a file against each kind of target that may already exist.
+/// Tests every option that writes a file, with output paths that are new, existing files, links,
+/// pipes or devices.
 @Suite struct `Writing output files` {
   private let scratch: ScratchDirectory
   private let scenarioPath: String
@@ -110,7 +111,7 @@ import Testing
   }
 
   @Test(arguments: OutputKind.allCases)
-  func `the journal of a running pbftscope is never overwritten`(kind: OutputKind) throws {
+  func `the autosave file of a running pbftscope is never overwritten`(kind: OutputKind) throws {
     let journal = try scratch.file("what was done", "journal.pbft")
     let descriptor = open(journal, O_RDWR)
     defer { close(descriptor) }
@@ -147,7 +148,8 @@ import Testing
     #expect(stat(fifo, &status) == 0 && status.st_mode & S_IFMT == S_IFIFO)
 
     #expect(try write(kind, "/dev/null").status == 0)
-    // With /dev/stdout as the target, stdout carries nothing else, whether it is a pipe or a file.
+    // When the output path is /dev/stdout, stdout contains only the file's contents, whether stdout
+    // is a pipe or a file.
     let pipe = try Program.shell(
       "( \(kind.command(scenarioPath, "/dev/stdout")) 2> /dev/null | cat )")
     #expect(pipe.output == pipedOutput)

@@ -1,9 +1,9 @@
 import Foundation
 import Testing
 
-@Suite struct `Requests in the plain trace` {
+@Suite struct `Request names in the text trace of run --plain` {
   @Test(arguments: ["pbft", "vr", "paxos"])
-  func `the plain trace names a request by its letter, not its digest, from the start`(
+  func `the text trace labels a request with a letter such as A, never with its digest`(
     _ name: String
   ) throws {
     let scratch: ScratchDirectory = try ScratchDirectory()

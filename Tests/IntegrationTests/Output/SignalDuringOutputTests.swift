@@ -36,7 +36,7 @@
       #expect(try folder.text(of: "soak-1.pbft").hasSuffix("\nexpect not violated\n"))
     }
 
-    /// Runs the program in an empty folder, and returns that folder after SIGTERM has ended it.
+    /// Runs the program in an empty folder until SIGTERM ends the program, and returns the folder.
     private func runUntilSignalled(
       _ arguments: String, typing input: String = "", at event: FileEvent
     ) throws -> ScratchDirectory {

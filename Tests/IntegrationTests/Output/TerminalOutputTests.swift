@@ -14,9 +14,9 @@ import Testing
     ([0x01...0x1f, 0x7f...0x9f, 0x2028...0x202e, 0x2066...0x2069] as [ClosedRange<UInt32>])
     .flatMap { $0 }.filter { $0 != 0x09 }.compactMap(Unicode.Scalar.init)
 
-  /// All the unsafe characters as one string; `escaped` has them in the scenario language's escape
-  /// syntax.
+  /// All the unsafe characters as one string.
   private static let raw = String(String.UnicodeScalarView(unsafeScalars))
+  /// The unsafe characters, written as the `\u{…}` escapes of the scenario language.
   private static let escaped = escape(unsafeScalars[...])
 
   /// Requests that together contain all the unsafe characters, split among clients because a
@@ -153,7 +153,7 @@ import Testing
     let result = try Program.shell(
       "( '\(Program.path)' run demos/2-primary-crash.pbft --plain | head -n 1 )")
     #expect(result.output.split(separator: "\n").count == 1, "\(result.output)")
-    // The same holds when SIGPIPE is ignored.
+    // The output is the same when the program ignores SIGPIPE.
     let ignored = try Program.shell(
       "( trap '' PIPE; '\(Program.path)' run demos/2-primary-crash.pbft --plain | head -n 1 )")
     #expect(ignored.output == result.output)

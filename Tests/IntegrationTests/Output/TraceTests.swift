@@ -6,20 +6,20 @@ import Scenarios
 import Simulation
 import Testing
 
-/// The trace alone must be enough to verify the claims that it records.
+/// The trace alone must be enough to verify each quorum that it reports.
 @Suite struct `JSON traces` {
   typealias Line = [String: Any]
 
-  /// The lines of the demo's trace.
+  /// Plays a demo and returns the lines of its JSON trace.
   private func texts(of demo: String) throws -> [String] {
     var player = ScenarioPlayer(try Scenario(parsing: RepositoryFiles.text(of: demo)))
     try player.play()
     return Self.texts(of: player.history)
   }
 
-  /// Returns the trace lines of a history.
+  /// Returns the lines of a history's JSON trace.
   ///
-  /// If the scenario went back in time, they cover the branch on which it ends.
+  /// If the history has several branches, the trace covers only the current one.
   private static func texts(of history: History) -> [String] {
     var replay = Replay(history)
     var texts = [Trace.header(history.world.configuration, program: "test")]
@@ -55,7 +55,7 @@ import Testing
   }
 
   @Test(arguments: try demosOfPBFT())
-  func `the trace contains the votes for every phase that a replica claims`(demo: String) throws {
+  func `the trace contains enough votes for every phase that a replica reaches`(demo: String) throws {
     let (header, lines) = try trace(of: demo)
     let f = try #require(header["f"] as? Int)
     let n = try #require(header["n"] as? Int)

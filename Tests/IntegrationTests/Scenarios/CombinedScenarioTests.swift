@@ -6,11 +6,11 @@ import Scenarios
 import Simulation
 import Testing
 
-/// Checks the results of the scenarios in `ScenarioFiles/Combined` that an `expect` line cannot
+/// Makes the checks on the scenarios in `ScenarioFiles/Combined` that an `expect` line cannot
 /// express.
 ///
-/// `RuleCoverageTests` checks their `expect` lines.
-@Suite struct `Features in combination` {
+/// `RuleCoverageTests` checks the `expect` lines of those scenarios.
+@Suite struct `Scenarios that combine several features` {
   private static let folder = "Tests/IntegrationTests/ScenarioFiles/Combined"
 
   private func play(text: String) throws -> ScenarioPlayer {
@@ -42,7 +42,7 @@ import Testing
       ["alice has no proof of epoch 1", "EPOCH from R0 to alice is lost"], "'s REPLY is lost"
     ),
   ])
-  func `the reason for waiting names the lost message, and its suggested remedy works`(
+  func `the explanation of a stall names the lost message and suggests a working fix`(
     name: String, expectedTexts: [String], unexpectedText: String
   ) throws {
     var world = try play(name).history.world
@@ -64,7 +64,7 @@ import Testing
       "R0, the primary of view 0, is recovering"
     ),
   ])
-  func `an unexecuted sequence number is explained with its cause and a remedy`(
+  func `an unexecuted sequence number is explained with its cause and a suggested fix`(
     name: String, replica: Int, n: Int, remedy: String, cause: String
   ) throws {
     let world = try play(name).history.world
@@ -105,7 +105,7 @@ import Testing
     ("pbft", "1", "primary", Message.Kind.commit, "3"), ("vr", "1", "primary", .prepareOk, "1"),
     ("paxos", "1.1", "leader", .accepted, "2"),
   ])
-  func `answers and watched values work in every protocol`(
+  func `lesson answers and watched values are computed correctly in every protocol`(
     name: String, view: String, role: String, vote: Message.Kind, votes: String
   ) throws {
     let history = try afterFailover(name, then: "watch R1 view\n").history
@@ -128,7 +128,7 @@ import Testing
   }
 
   @Test(arguments: ["pbft", "vr", "paxos"])
-  func `branches are compared in every protocol`(name: String) throws {
+  func `two history branches can be compared in every protocol`(name: String) throws {
     let history = try afterFailover(name, then: "goto 0\nrequest bob append x b\nrun 2s\n").history
     let (left, right) = Comparison.moments(history, branches: 0, 1, after: nil)
     let sides = Comparison(history, left, right).replicas
@@ -139,14 +139,16 @@ import Testing
   }
 
   @Test(arguments: ["R1 h", "R1 H", "R1 O", "R1 has COMMIT 1", "R2 lacks PREPARE-OK 1"])
-  func `a question that VR cannot answer is refused`(question: String) throws {
+  func `a lesson question that does not apply to VR is rejected`(question: String) throws {
     let player = try afterFailover("vr", then: "ask \"q\"\nanswer \(question)\nreveal\n")
     #expect(player.outcomes.contains { $0.failure?.contains("VR") == true }, "\(player.outcomes)")
   }
 
-  /// Snapshots share their logs; a full copy in each would exceed the limit.
+  /// The history's snapshots share the storage of the replicas' logs.
+  ///
+  /// A full copy in each snapshot would exceed the memory limit set below.
   @Test(arguments: ["vr", "paxos"])
-  func `a long history fits in little memory`(name: String) throws {
+  func `a long VR or Multi-Paxos history fits in 250 MB`(name: String) throws {
     let scratch = try ScratchDirectory()
     let path = try scratch.file(
       "world protocol=\(name) scheme=ideal\nload 300ms\nrun 6000s\nback 1\nexpect executed 19000\n")

@@ -8,7 +8,7 @@ import Simulation
 import Testing
 
 @Suite struct `Rule coverage of the test scenarios` {
-  @Test func `every rule both accepts and holds back something in some scenario`() {
+  @Test func `the scenarios make every protocol rule's check both pass and fail`() {
     let coverage = ScenarioCorpus.all.coverage
     for rule in Rule.allCases {
       let (accepted, heldBack) = coverage[rule]
@@ -17,7 +17,7 @@ import Testing
     }
   }
 
-  @Test func `each rule's results carry exactly the quantities that the catalogue declares`() {
+  @Test func `each rule's check reports exactly the named values that the rule declares`() {
     var reportedQuantities = ScenarioCorpus.all.observedQuantities
     for seed in UInt64(1)...60 {
       var walk = RandomWalk(seed: seed, keepingTraceEvents: true)
@@ -37,7 +37,7 @@ import Testing
     #expect(ScenarioCorpus.all.failures == [])
   }
 
-  @Test func `every rule explains its verdicts with specific, complete sentences`() {
+  @Test func `every rule has specific, complete sentences for the outcomes of its check`() {
     let examples = ScenarioCorpus.all.examples
     for rule in Rule.allCases {
       let heldBackSentences = [Verdict.kept, .refused, .notYet, .nothingNew].compactMap {
@@ -47,7 +47,7 @@ import Testing
         Issue.record("\(rule.name) has never told that it holds something back")
       }
       for sentence in heldBackSentences + [examples[rule, .accepted]].compactMap(\.self) {
-        // The catalogue's generic sentence is only for results that carry no values.
+        // The rule's generic description may appear only when the check reports no values.
         #expect(!sentence.contains(rule.sentence.dropLast()), "\(rule.name): \(sentence)")
         #expect(!sentence.contains("nil") && !sentence.contains("…"), "\(rule.name): \(sentence)")
       }

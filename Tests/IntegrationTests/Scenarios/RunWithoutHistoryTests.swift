@@ -4,8 +4,9 @@ import Scenarios
 import Simulation
 import Testing
 
-/// `run` keeps no history for a scenario that never goes back in time, which must not change the
-/// results.
+/// `pbftscope run` keeps no history for a scenario that never rewinds.
+///
+/// This optimisation must not change the results.
 @Suite struct `Running a scenario without a history` {
   private static let scenarioFiles = try? ScenarioCorpus.files() + RepositoryFiles.ruleDemos()
 

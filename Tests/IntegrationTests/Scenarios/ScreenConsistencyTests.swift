@@ -17,8 +17,8 @@ import Testing
   static let stride = 16
   static let offset = Int(Seeds.fromEnvironment ?? 0)
 
-  /// Runs each scenario with one further rule disabled at a time, in addition to those that it
-  /// disables itself.
+  /// Runs each scenario several times, each time disabling one more rule than the scenario itself
+  /// does.
   @Test(arguments: 0..<parts)
   func `displayed text matches the cluster's state in any scenario with any rule disabled`(
     part: Int
@@ -37,7 +37,7 @@ import Testing
         configuration.settings.rulesOff.insert(rule)
         var output = RenderedOutput(History(configuration))
         let commands = scenario.commands
-        // Check two points in each scenario, which vary with the rule.
+        // Check the output after two of the scenario's commands, chosen differently for each rule.
         let stops = [0, 1].map {
           (Int(rule.rawValue) / 2 + $0 * commands.count / 2) % commands.count
         }
@@ -63,7 +63,7 @@ import Testing
   }
 }
 
-/// All the text that the screen and plain mode show for one moment.
+/// The text that the screen and the line-based `--plain` mode show at the history's current step.
 private struct RenderedOutput {
   var history: History
 

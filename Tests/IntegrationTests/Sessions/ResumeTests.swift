@@ -10,9 +10,9 @@ import Testing
   private let scenario = "world seed=1\nrequest alice append x a\nrun 10ms\n"
   private let heading = "session 1 \"0.1\"\n"
 
-  /// Writes a journal to the state directory and returns its path.
+  /// Writes a journal (an autosave file) to the state directory and returns its path.
   ///
-  /// A higher number makes it newer.
+  /// A higher `number` gives the file a later modification date.
   private func writeJournal(_ number: Int, _ text: String) throws -> String {
     let folder = "\(scratch.path)/pbftscope"
     try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
@@ -27,7 +27,7 @@ import Testing
     try Program.shell("XDG_STATE_HOME='\(scratch.path)' '\(Program.path)' resume \(arguments)")
   }
 
-  @Test func `resume picks the newest journal with a session and skips truncated ones`()
+  @Test func `resume picks the newest complete autosave file and skips truncated ones`()
     throws
   {
     let older = try writeJournal(1, scenario + heading + "crash R1\n")
@@ -53,7 +53,7 @@ import Testing
     #expect(none.output.hasPrefix("pbftscope: there is nothing to resume in "), "\(none.output)")
   }
 
-  @Test func `a journal with an incomplete session heading is rejected and left unchanged`() throws
+  @Test func `an autosave file with an incomplete session heading is rejected and left unchanged`() throws
   {
     let text = scenario + "session 1\n"
     let path = try writeJournal(1, text)
@@ -69,7 +69,7 @@ import Testing
     "world n=17\nsession 1 \"0.1\"\ncrash R1\n", "crsh R1\nsession 1 \"0.1\"\ncrash R1\n",
     "world seed=1\nsession 1 \"0.1\"\ncrash R1\nrestart R0\nstep\n",
   ])
-  func `if the newest journal is invalid, resume suggests the last valid one`(
+  func `if the newest autosave file is invalid, resume suggests the last valid one`(
     text: String
   ) throws {
     let older = try writeJournal(1, Self.validSession)
@@ -91,7 +91,7 @@ import Testing
     #expect(try String(contentsOfFile: unparsable, encoding: .utf8).hasPrefix("crsh"))
   }
 
-  @Test func `resume --list marks unreadable, empty and oversized journals`() throws {
+  @Test func `resume --list marks unreadable, empty and oversized autosave files`() throws {
     _ = try writeJournal(1, "title \"Mine\"\n" + Self.validSession + "state 1 ~0123456789abcdef\n")
     _ = try writeJournal(2, "crsh R1\nsession 1 \"0.1\"\ncrash R1\n")
     _ = try writeJournal(3, scenario)
@@ -108,7 +108,7 @@ import Testing
     #expect(result.output.contains("the file is too long; expected a session of at most 64 MB"))
   }
 
-  @Test func `resume ignores a symbolic link to a journal unless it is named explicitly`() throws {
+  @Test func `resume ignores a symbolic link to a session unless it is named explicitly`() throws {
     let linkTarget = try scratch.file(Self.validSession + "crash R", "mine.pbft")
     let link = try writeJournal(1, "")
     try FileManager.default.removeItem(atPath: link)

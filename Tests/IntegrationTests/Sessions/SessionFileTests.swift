@@ -69,7 +69,7 @@ import Testing
   }
 
   @Test(arguments: Damage.allCases)
-  func `a damaged session is left unchanged, and the error offers its loadable part`(
+  func `the error for a damaged session says how to load the part before the damage`(
     damage: Damage
   ) throws {
     var lines = try Self.session()
@@ -94,7 +94,8 @@ import Testing
     }
     #expect(try Data(contentsOf: URL(fileURLWithPath: path)) == Data(text.utf8))
 
-    // The suggested part loads, and the program then fails only because it has no terminal.
+    // Loading up to the suggested line succeeds. The program then fails only because it has no
+    // terminal.
     if damage == .invalidScenario { return }
     let offer = try Program.run(path).output.firstMatch(of: #/--to-line (\d+)`/#)
     let suggestedLine = try #require(offer?.output.1)
@@ -103,7 +104,7 @@ import Testing
     #expect(try Data(contentsOf: URL(fileURLWithPath: path)) == Data(text.utf8))
   }
 
-  @Test func `a journal truncated anywhere after its session heading can be resumed`() throws {
+  @Test func `a session file truncated anywhere after its heading can be resumed`() throws {
     let sessionBytes = Array((try Self.session().joined(separator: "\n") + "\n").utf8)
     let heading = try #require(
       sessionBytes.firstRange(of: Array("engine \(engineRevision)\n".utf8)))

@@ -1,10 +1,12 @@
 import PBFT
 import Simulation
 
-/// Records, for each rule, which named values (quantities) its results have contained.
+/// Records which named values (quantities), such as a view or a vote count, each rule's checks have
+/// reported.
 struct ObservedQuantities: Sendable {
   private var quantities: [Rule: Set<Quantity>] = [:]
-  /// The rules whose results had undeclared or misordered quantities, each with an example.
+  /// The rules that reported values they do not declare, or in the wrong order, each with an
+  /// example of those values.
   private(set) var mismatches: [Rule: Values] = [:]
 
   subscript(rule: Rule) -> Set<Quantity> { quantities[rule] ?? [] }

@@ -7,7 +7,8 @@ enum RepositoryFiles {
 
   static func text(of name: String) throws -> String { try Checkout.text(of: name) }
 
-  /// Every Swift file below a folder, in order of their names, relative to the root.
+  /// Returns the paths of all Swift files below a folder, sorted and relative to the repository
+  /// root.
   static func swiftFiles(in folder: String) throws -> [String] {
     try FileManager.default.subpathsOfDirectory(atPath: path(folder))
       .filter { $0.hasSuffix(".swift") }.sorted().map { "\(folder)/\($0)" }
@@ -17,7 +18,7 @@ enum RepositoryFiles {
     try FileManager.default.contentsOfDirectory(atPath: path(folder)).sorted()
   }
 
-  /// The modules that a file imports.
+  /// Returns the modules that a file imports.
   static func imports(of file: String) throws -> [String] {
     // The regex is built once, because compiling it takes longer than matching it.
     let pattern =
@@ -46,13 +47,13 @@ enum RepositoryFiles {
     return declared
   }
 
-  /// The README and the pages of the manual, by path from the root.
+  /// Returns the paths of the README and the manual's pages, relative to the repository root.
   static func manual() throws -> [String] {
     let folder = "Sources/pbftscope/Manual.docc"
     return ["README.md"] + (try entryNames(in: folder).map { "\(folder)/\($0)" })
   }
 
-  /// The demos, by path from the root, in order.
+  /// Returns the paths of the demos, sorted and relative to the repository root.
   static func demos() throws -> [String] {
     try entryNames(in: "demos").filter { $0.hasSuffix(".pbft") }.map { "demos/\($0)" }
   }

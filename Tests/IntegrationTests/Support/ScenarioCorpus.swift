@@ -6,11 +6,11 @@ import PBFT
 import Scenarios
 import Simulation
 
-/// The scenarios that are played for rule coverage.
+/// The scenarios that are run to check that every protocol rule is exercised.
 ///
-/// Each test scenario shows a few rejections, and the demos show the rest.
+/// Each test scenario makes a few rules reject a message, and the demos cover the remaining rules.
 enum ScenarioCorpus {
-  /// The rule results collected from all the scenarios.
+  /// The outcomes of protocol rule checks, collected from all the scenarios.
   struct Results: Sendable {
     var coverage = Coverage()
     var examples = CatalogueExamples()

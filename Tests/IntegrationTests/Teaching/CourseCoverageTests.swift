@@ -41,7 +41,7 @@ import TmuxSupport
     }
   }
 
-  @Test func `every course topic that is not deferred has a lesson, exercise or quiz`() throws {
+  @Test func `every course topic has a lesson, exercise or quiz, unless marked as uncovered`() throws {
     let exercises = try Self.scenarioPaths(in: "demos/exercises").map {
       try Scenario(parsing: RepositoryFiles.text(of: $0))
     }

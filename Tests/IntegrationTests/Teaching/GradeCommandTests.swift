@@ -1,7 +1,7 @@
 import Foundation
 import Testing
 
-@Suite struct `Grading a class` {
+@Suite struct `Grading the submissions of a class of students` {
   private let scratch: ScratchDirectory
   private static let exercise = "exercises/02-two-two-partition"
 
@@ -29,7 +29,7 @@ import Testing
     }
   }
 
-  /// The score in each file of a folder of Gradescope results.
+  /// Returns the score in each Gradescope result file in a folder, keyed by file name.
   private func scores(in folder: String) throws -> [String: Int] {
     let names = try FileManager.default.contentsOfDirectory(atPath: "\(scratch.path)/\(folder)")
     return Dictionary(uniqueKeysWithValues: try names.map { ($0, try score("\(folder)/\($0)")) })
@@ -147,7 +147,7 @@ import Testing
     )
   }
 
-  @Test func `a saved session and a journal from plain mode can both be graded`() throws {
+  @Test func `both a saved session and an autosave file can be graded`() throws {
     try createFiles(["typed": "continue\ncrash R0\nback\nheal\nsave \"anna.pbft\"\n"])
     let played = try Program.shell(
       "cd '\(scratch.path)' && XDG_STATE_HOME=\"$PWD\" '\(Program.path)' --plain \(Self.exercise) < typed"

@@ -23,7 +23,7 @@ import Testing
     #expect(try scratch.text(of: "bank.gift").matches(of: #/\n::/#).count == 13)
   }
 
-  @Test func `a shortage of questions is reported in every output mode, and only if real`() throws {
+  @Test func `every quiz output mode warns if and only if there are too few distinct questions`() throws {
     for use in ["< /dev/null", "--export html", "--export qti -o \(scratch.path)/bank.zip"] {
       #expect(try Program.run("\(quiz) --count 14 \(use)").output.contains("only 13 distinct"))
     }
@@ -45,7 +45,7 @@ import Testing
     let names = try files.contentsOfDirectory(atPath: "\(scratch.path)/folder").sorted()
     #expect(names == ["imsmanifest.xml", "item-1.xml", "item-2.xml", "test.xml"])
     for name in names {
-      // An uncompressed entry directly follows its name.
+      // In the zip archive, each file's uncompressed contents directly follow its name.
       #expect(zip.range(of: Data((name + (try scratch.text(of: "folder/\(name)"))).utf8)) != nil)
     }
     #expect(

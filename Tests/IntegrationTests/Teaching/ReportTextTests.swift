@@ -5,7 +5,7 @@ import Testing
   import FoundationXML
 #endif
 
-@Suite struct `Users' text in reports and lesson plans` {
+@Suite struct `Escaping of user-supplied text in grade reports and lesson plans` {
   private let scratch: ScratchDirectory
 
   init() throws { scratch = try ScratchDirectory() }
@@ -50,7 +50,7 @@ import Testing
     #expect(!tests.isEmpty && tests.allSatisfy { $0["name_format"] as? String == "text" })
   }
 
-  @Test func `a goal's text adds no line or markup to a report`() throws {
+  @Test func `the text of an exercise goal cannot inject lines or markup into a report`() throws {
     let exercise = try scratch.file("task \"t\"\ngoal 1 \"<b>\\nok 9\" R0 crashed\n")
     for format in ["text", "tap"] {
       let text = try report(format, of: "run 1s\n", exercise: exercise)
@@ -61,7 +61,7 @@ import Testing
     #expect(tests.first?["test-name"] as? String == #"\<b\><br>ok 9"#)
   }
 
-  @Test func `a lesson plan escapes markup in both its title and its stops`() throws {
+  @Test func `a lesson plan escapes markup in both its title and its narration`() throws {
     let lesson = try scratch.file("title \"A <b>*x*\"\nrequest alice get x\nstop \"<b>*x*\"\n")
     #expect(
       try Program.run("outline \(lesson)").output == #"""

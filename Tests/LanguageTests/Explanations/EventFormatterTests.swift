@@ -19,7 +19,7 @@ private func prepare(_ digest: Digest) -> Message {
 
 @Suite struct `Formatting events as sentences` {
   @Test(arguments: Rule.allCases)
-  func `every rule's verdicts format as one line, with or without values`(rule: Rule) {
+  func `every outcome of every rule is formatted as one line, with or without values`(rule: Rule) {
     let values: [Values] = [
       .none, Values(.have, 2, .need, 3, .n, 14, .high, 10),
       Values(.view, 1, .ownView, 0, .replica, 999, .client, -1),
@@ -76,11 +76,11 @@ private func prepare(_ digest: Digest) -> Message {
       "the timeout doubles with each consecutive view change and is 4s for view 2"
     ),
   ])
-  func `the sentence for a rule result includes its values`(result: RuleResult, sentence: String) {
+  func `the sentence for a rule check includes the values that were checked`(result: RuleResult, sentence: String) {
     #expect(formatter.sentence(result) == sentence)
   }
 
-  @Test func `a digest is named by its letter, as "null", or by its first hex digits`() {
+  @Test func `a digest is shown as its request's letter, as "null", or as its first hex digits`() {
     #expect(formatter.name(of: digestB) == "B")
     #expect(formatter.name(of: Batch.null.digest) == "null")
     #expect(EventFormatter().name(of: Batch.null.digest) == "null")

@@ -82,7 +82,7 @@ extension ScreenDriver {
       "R0's VIEW-CHANGE-ACK is lost"
     ),
   ])
-  func `each kind of wait is explained with its cause and a remedy`(
+  func `each kind of wait is explained with its cause and a suggested fix`(
     _ name: String, _ fact: String, _ cause: String
   ) throws {
     let world = try ScreenDriver(waitScenario: name).model.world
@@ -116,7 +116,7 @@ extension ScreenDriver {
     #expect(text.containsWords("R3's COMMIT is lost") != isBlamed, "\(text)")
   }
 
-  @Test func `the Why window explains the waiting client if the replica is up to date`() throws {
+  @Test func `if the selected replica is up to date, the Why window explains why a client waits`() throws {
     let write = try whyWindowText("crash R1", "run 500ms")
     #expect(write.containsWords("R0 is up to date. Why alice/1 is waiting"), "\(write)")
     #expect(write.containsWords("but not the full result from R1"), "\(write)")
@@ -140,7 +140,7 @@ extension ScreenDriver {
     #expect(world.formatter.sentence(reason).contains(words), "\(world.formatter.sentence(reason))")
   }
 
-  @Test func `a forwarded message is explained as unusable, as a MAC counts only from its author`()
+  @Test func `the explanation says that a MAC does not authenticate a forwarded message`()
     throws
   {
     let world = try ScreenDriver(waitScenario: "old-key").model.world
@@ -154,7 +154,7 @@ extension ScreenDriver {
         "R1 forwards it, and a MAC counts only from its author"))
   }
 
-  @Test func `the commentary covers tentative execution, fast reads, rollback and key refresh`()
+  @Test func `event descriptions cover tentative execution, fast reads, rollback and key refresh`()
     throws
   {
     let configuration = try Configuration(

@@ -7,7 +7,7 @@ import Testing
 @testable import Screens
 
 @Suite struct `Undoing a fault` {
-  @Test func `stepping stops before a recorded command, and Del continues without it`()
+  @Test func `after rewinding, the Delete key continues without the next recorded command`()
     throws
   {
     var driver = try ScreenDriver(
@@ -73,7 +73,7 @@ import Testing
     }
   }
 
-  @Test func `after an undo, a replayed command does not hit another message with the same ID`()
+  @Test func `after an undo, a replayed drop command identifies its message by content, not ID`()
     throws
   {
     var driver = try ScreenDriver("", "silence R3", "run until R1 prepared 1")
@@ -104,7 +104,7 @@ import Testing
     driver.expect("no command was given at step 3; steps with a fault: 5")
   }
 
-  @Test func `plain mode announces the next recorded command and can undo it`() throws {
+  @Test func `--plain mode announces the next recorded command and can undo it`() throws {
     var model = try ScreenDriver("").model
     var output: [String] = []
     for line in ["crash R0", "faults", "back", "retract"] {

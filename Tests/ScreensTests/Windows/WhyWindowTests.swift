@@ -15,7 +15,7 @@ import Testing
   }
 
   @Test
-  func `the arrows select a phase and a sequence number; reached phases are explained too`() throws
+  func `the arrow keys select the phase and sequence number to explain`() throws
   {
     var driver = try GoldenState.request.driver()
     driver.press(.character("1"), .character("y"), .left)
@@ -44,7 +44,7 @@ import Testing
     #expect(driver.model.overlay == nil)
   }
 
-  @Test func `the Why window shows the last event's rules and what they protect`() throws {
+  @Test func `the Why window names the protocol rules that applied to the last event`() throws {
     var driver = try GoldenState.request.driver()
     driver.press(.character("y"))
     let text = driver.render(120, 36).text
@@ -87,7 +87,7 @@ import Testing
   }
 
   @Test(arguments: GoldenState.allCases)
-  func `the Why window has an explanation for every cell in every state`(_ state: GoldenState)
+  func `the Why window has an explanation for every replica, phase and sequence number`(_ state: GoldenState)
     throws
   {
     var driver = try state.driver()
@@ -114,8 +114,8 @@ import Testing
   }
 }
 
-@Suite struct `Twins and disk contents in the replica state window` {
-  @Test func `a replica's twin is shown in its pane and in the state window`() throws {
+@Suite struct `The replica state window` {
+  @Test func `the second running copy of a replica is shown in its pane and in the state window`() throws {
     var driver = try GoldenState.request.driver()
     driver.command("twin R2 R1 alice | R0 R3")
     driver.press(.character("2"))
