@@ -28,7 +28,8 @@ package struct Tab: Sendable, CaseIterable {
   /// The key that opens the tab.
   package var letter: Character { Self.letters[self] ?? "?" }
 
-  /// The key of each tab, computed once because the tab bar needs it several times in every frame.
+  /// The keyboard shortcut of each tab, computed once because the tab bar needs it several times in
+  /// every frame.
   private static let letters: [Tab: Character] = allCases.reduce(into: [:]) {
     $0[$1] = $1.word.uppercased().first
   }
@@ -40,21 +41,25 @@ extension Tab: Hashable {
   package func hash(into hasher: inout Hasher) { hasher.combine(ObjectIdentifier(definition)) }
 }
 
-/// Tab names as they are typed: on the command line, in plain mode and in file names.
+/// Tab names as they are typed: on the command line, in the line-based `--plain` mode and in file
+/// names.
 extension Tab: CustomStringConvertible {
-  /// The name that stays the same between releases: `view-change`, `beside`.
+  /// The tab's identifier, such as `view-change`.
+  ///
+  /// It stays the same between releases even if the title changes.
   package var word: String { definition.word }
 
-  /// The title as it is typed: `view-change`, `compare`.
+  /// The title in lower case with hyphens, as the user types it, such as `view-change`.
   package var typedTitle: String { Self.typedForm(title) }
 
   package var description: String { word }
 
   static func typedForm(_ title: String) -> String { title.lowercased().replacing(" ", with: "-") }
 
-  /// The tab with this name or title, which may be abbreviated; nil if none or several match.
+  /// Finds the tab whose stable name or title starts with `word`; fails if none or several match.
   ///
-  /// Names come before titles, so `c` is Cluster and `co` is Compare.
+  /// Titles are tried only if no stable name matches. So `c` finds Cluster, because Compare's
+  /// stable name is `beside`.
   package init?(word: String) {
     let word = word.lowercased()
     let nameMatches: [Tab] = Tab.allCases.filter { $0.word.hasPrefix(word) }

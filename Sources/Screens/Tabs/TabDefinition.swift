@@ -1,7 +1,8 @@
 internal import Cells
 internal import PBFT
 
-/// One tab: its state, its name, its keys, and how it is drawn, clicked and printed in plain mode.
+/// The definition of one tab: its state, name and key bindings, and how it is drawn, clicked and
+/// printed as plain text.
 ///
 /// Requirements that most tabs don't need have default implementations.
 protocol TabDefinition: Sendable {
@@ -10,7 +11,9 @@ protocol TabDefinition: Sendable {
   /// The name in the tab bar.
   static var title: String { get }
 
-  /// The name in settings and benchmarks, whose first letter is the tab's key.
+  /// The tab's identifier in settings and benchmarks.
+  ///
+  /// Its first letter is the key that opens the tab.
   ///
   /// It is derived from the title by default; a tab overrides it to keep a name from an earlier
   /// release.
@@ -25,43 +28,47 @@ protocol TabDefinition: Sendable {
   /// The key bindings that are specific to this tab.
   static var keys: [KeyBinding] { get }
 
-  /// The parts of the tab's screen, each with its click targets.
+  /// Returns the drawable parts of the tab, each with its click targets.
   ///
-  /// They fill the space above the rows that all tabs share: `bodyLayout.above`.
+  /// They fill `bodyLayout.tabArea`, the space above the rows that all tabs share.
   func parts(_ scene: Scene, _ bodyLayout: BodyLayout) -> [ScreenPart]
 
-  /// Returns the item that the tab highlights, on which the keys act.
+  /// Returns the highlighted item, which key presses act on.
   func selection(in scene: Scene) -> SelectedItem
-  /// Forgets the tab's own highlighted item, because a replica has been selected.
+  /// Clears the tab's own selection; called when the user selects a replica.
   mutating func clearSelection()
-  /// The tab's own actions for the selection.
+  /// Returns the actions that only this tab offers for the selected item.
   func actions(in scene: Scene) -> [OfferedAction]
-  /// Whether the tab can highlight each of the messages in flight.
+  /// Whether the user can select each in-flight message on this tab.
   static var listsMessages: Bool { get }
-  /// The hint on how to select a message, shown when a key needs one and none is selected.
+  /// The hint on how to select a message, shown when the user tries to act on a message without
+  /// selecting one.
   static var messageHint: String { get }
 
   /// The text typed to search the tab's list; nil if letters act as shortcuts on this tab.
   var search: TypedFilter? { get }
   mutating func setSearch(_ filter: TypedFilter, in scene: Scene)
 
-  /// The plain-mode commands that print what the tab shows.
+  /// The commands of the line-based `--plain` mode that print what the tab shows.
   static var queries: [TabQuery] { get }
 
   /// The legend for the symbols that this tab introduces.
   static func legend(_ scene: Scene) -> [LegendChapter]
 
-  /// The shared scans of the history that the tab needs while it is shown.
+  /// Returns the history scans, such as the message log, that must be kept up to date while the tab
+  /// is shown.
   func lookups(on display: Display) -> [Lookup]
   /// Whether the tab needs more ticks to finish loading its content from the history.
   var isLookingUp: Bool { get }
-  /// Returns the region in which the tab shows a message copy, so that a lesson can highlight it.
+  /// Returns the region in which the tab shows the message with this ID, so that a lesson can
+  /// highlight it.
   func region(ofCopy id: Int, in tabRegion: Region, _ scene: Scene) -> Region?
   /// Returns the region in which the tab shows a replica's votes for a phase, so that a lesson can
   /// highlight it.
   func region(of cell: WhyCell, at replica: ReplicaID, in tabRegion: Region, _ scene: Scene)
     -> Region?
-  /// Called before the user's key opens the tab, with the selection of the previous tab.
+  /// Prepares the tab just before a key press opens it; `selection` is the item selected on the
+  /// previous tab.
   mutating func open(from selection: SelectedItem, _ context: inout ActionContext)
 
   /// Returns the reason why the tab currently blocks an action; nil if the action is allowed.

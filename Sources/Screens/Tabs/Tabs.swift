@@ -10,7 +10,8 @@ struct Tabs: Sendable {
   subscript<Owner: TabDefinition>(owner: Owner.Type) -> Owner {
     get { states[Tab(owner)] as? Owner ?? Owner() }
     _modify {
-      // The state is taken out while it changes, so that its caches are not copied.
+      // Remove the state from the dictionary while it is mutated, to avoid a copy-on-write of its
+      // caches.
       var state: Owner = states.removeValue(forKey: Tab(owner)) as? Owner ?? Owner()
       defer { states[Tab(owner)] = state }
       yield &state

@@ -2,7 +2,9 @@ internal import Cells
 internal import Language
 internal import Simulation
 
-/// The menu that Enter or a second click opens: the actions for the selection, each with its key.
+/// The menu of actions for the selected item, each with its shortcut.
+///
+/// Enter or a second click on the item opens it.
 struct ActionsMenu: ListWindow {
   var choice: Int = 0
   /// The search text; nil until `/` starts a search, so that the listed shortcut keys work
@@ -55,7 +57,8 @@ struct ActionsMenu: ListWindow {
   func chooser(in scene: Scene) -> Chooser {
     let menu: [OfferedAction] = menu(in: scene.world)
     let labels: [String] = menu.enumerated().map { index, offer in
-      // The first line starts out selected, so show Enter as its key if it has no other.
+      // The first action is selected when the menu opens, so show Enter as its shortcut if it has
+      // none of its own.
       scene.keys.entry(offer.action)?.keys.isEmpty == false
         ? scene.key(offer.action) : index == 0 ? scene.key(.actions) : ""
     }

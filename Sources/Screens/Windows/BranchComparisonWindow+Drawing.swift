@@ -19,7 +19,7 @@ struct ComparedFact {
   }
 }
 
-/// Two branches side by side, with their differences marked.
+/// Draws two branches side by side, with their differences marked.
 struct BranchComparisonDrawing: Drawing {
   let scene: Scene
 
@@ -153,21 +153,23 @@ struct BranchComparisonDrawing: Drawing {
         ComparedFact(
           "h\(left.low.number)-\(left.high.number)", "h\(right.low.number)-\(right.high.number)"))
     }
-    // The state includes the last replies to clients, which are not listed; show the state digest
-    // if nothing listed explains a difference.
+    // The state also includes the last replies to clients, which this window omits. If the states
+    // differ but the values shown do not, show the state digests.
     if left.state != right.state, left.executed == right.executed, left.values == right.values {
       func name(_ facts: ReplicaFacts) -> String { "state \(facts.state.description.prefix(4))" }
       facts.append(ComparedFact(name(left), name(right), differs: true))
     }
-    // The low watermark is the last stable checkpoint, unless a rule is off.
+    // Show the stable checkpoint only if it differs from the low watermark, which happens when a
+    // protocol rule is disabled.
     if left.stable != left.low || right.stable != right.low {
       facts.append(ComparedFact("stable \(left.stable.number)", "stable \(right.stable.number)"))
     }
     return facts
   }
 
-  /// Compares the phase of each sequence number, merging runs that both branches executed
-  /// identically into one range.
+  /// Compares the phase of each sequence number.
+  ///
+  /// Consecutive numbers that both branches executed identically are shown as one range.
   private func sequenceFacts(
     _ side: Comparison.Pair<ReplicaFacts>, _ comparison: Comparison
   ) -> [ComparedFact] {
@@ -198,8 +200,8 @@ struct BranchComparisonDrawing: Drawing {
     return facts
   }
 
-  /// Returns a label such as `12b PC·`: the sequence number, the request's label on that branch,
-  /// and flags for prepared, committed and executed.
+  /// Returns a label such as `12B PC·`: the sequence number, the letter of its request, and flags
+  /// for prepared, committed and executed.
   private func comparedLabel(
     _ n: SequenceNumber, _ slot: ReplicaFacts.LogSlot?, _ requestLabels: DigestList
   ) -> String {
@@ -242,7 +244,8 @@ struct BranchComparisonDrawing: Drawing {
 
 /// Lays out a comparison row: a name, followed by the left and right values.
 extension BranchComparisonDrawing {
-  /// Returns as many rows as the longer side needs, or none if the entry has no facts.
+  /// Lays out an entry's left and right values side by side, on as many rows as needed; returns no
+  /// rows if it has no values.
   func line(
     _ entry: (name: String, facts: [ComparedFact]), _ sideWidth: Int, isHead: Bool = false,
     _ differs: Bool? = nil
@@ -266,7 +269,8 @@ extension BranchComparisonDrawing {
     }
   }
 
-  /// Wraps one side's facts into rows of `width` columns, marking those that differ.
+  /// Wraps one branch's values into rows of `width` columns, marking those that differ from the
+  /// other branch.
   private func packed(
     _ facts: [ComparedFact], _ width: Int, _ side: (ComparedFact) -> Span
   ) -> [[Span]] {

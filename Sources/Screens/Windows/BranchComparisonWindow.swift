@@ -4,7 +4,8 @@ internal import Simulation
 /// The window that compares the current branch, on the left, with another branch.
 struct BranchComparisonWindow: Window {
   var otherBranch: Int
-  /// How many steps after their fork the branches are compared; nil compares their ends.
+  /// The point at which the branches are compared, in steps after their fork; nil compares their
+  /// ends.
   var steps: Int?
   var scroll: Int = 0
   var cached: Comparison?

@@ -55,7 +55,7 @@ struct ChooserLayout {
   }
 }
 
-/// A window that shows a ``Chooser``.
+/// A window with a list of selectable items, whose content is described by a ``Chooser``.
 protocol ListWindow: Window {
   /// The index of the selected item.
   var choice: Int { get set }
@@ -81,7 +81,7 @@ extension ListWindow {
     if let row, let line = chooser.lines[row].choice { click(line: line, &context) }
   }
 
-  /// The first click chooses a line, and the second applies it.
+  /// Selects the clicked line or, if it is already selected, acts as if Enter was pressed.
   mutating func click(line: Int, _ context: inout ActionContext) {
     if line == choice { _ = handle(.enter, &context) } else { choice = line }
   }

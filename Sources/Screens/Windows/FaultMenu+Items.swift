@@ -2,7 +2,7 @@ internal import Explanations
 internal import PBFT
 internal import Simulation
 
-/// The menu items for client faults, which do not count against f.
+/// The menu items for client faults, which do not count towards the limit of f faulty replicas.
 extension FaultMenu {
   /// Returns the fault menu templates for one client.
   static func templates(for client: ClientID, in world: World) -> [FaultMenuTemplate] {
@@ -121,7 +121,8 @@ extension FaultMenu {
   }
 }
 
-/// The reconfiguration items, offered if there are spare replicas.
+/// The menu items for reconfiguration, offered only if there are spare replicas that can join the
+/// cluster.
 extension FaultMenu {
   static func reconfigurationTemplates(in world: World) -> [FaultMenuTemplate] {
     guard let administrator = world.administrator else { return [] }
@@ -161,8 +162,9 @@ extension FaultMenu {
       commands: { _, _ in [.heal(nil)] }),
   ]
 
-  /// Returns a template that partitions the selected replica and `sameSide` from the rest, with
-  /// half of the clients on each side.
+  /// Returns a menu template that splits the network in two, with half of the clients on each side.
+  ///
+  /// `sameSide` picks which of the other replicas stay with the selected replica.
   private static func partition(
     _ word: String, _ title: String, _ sameSide: @escaping @Sendable ([ReplicaID]) -> [ReplicaID]
   ) -> FaultMenuTemplate {
@@ -191,7 +193,7 @@ extension FaultMenu {
   }
 }
 
-/// The menu items that adjust all running view-change timers, to show how timeouts race.
+/// The menu items that make all running view-change timers expire together, or one after another.
 extension FaultMenu {
   static let timers = [
     FaultMenuTemplate(

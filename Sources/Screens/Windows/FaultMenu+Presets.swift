@@ -2,7 +2,8 @@ internal import Evidence
 internal import PBFT
 internal import Simulation
 
-/// The fault menu items that would take several commands or some arithmetic at the prompt.
+/// The fault menu items that save the user from typing several commands, or from working out their
+/// arguments.
 extension FaultMenu {
   private static let maxBurstSize: Int = 1_000
 
@@ -13,7 +14,8 @@ extension FaultMenu {
       explanation:
         "The replica is correct, but its messages take longer than the others wait. A primary is replaced.",
       commands: { replica, world in
-        // A backup starts its timer only when the client retransmits.
+        // Add the client's timeout, because a backup starts its view-change timer only when the
+        // client retransmits.
         let longestTimeout: Duration =
           world.machines.map(world.currentTimeout).max() ?? world.settings.viewChangeTimeout
         let delay: Int = world.settings.clientTimeout.microseconds + 2 * longestTimeout.microseconds
@@ -37,8 +39,9 @@ extension FaultMenu {
       }, appliesTo: { $0.hasCheckpoints }),
   ]
 
-  /// Returns a template for each message type that replicas receive, which limits that type to
-  /// chosen recipients.
+  /// Returns one menu template per message type that replicas receive.
+  ///
+  /// Each lets only chosen replicas receive that type.
   static func selectiveDeliveryTemplates(in world: World) -> [FaultMenuTemplate] {
     let replicationProtocol: ReplicationProtocol = world.settings.protocol
     let kinds: [Message.Kind] =

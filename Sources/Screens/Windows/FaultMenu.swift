@@ -40,7 +40,7 @@ struct FaultMenuTemplate: Sendable {
 
 /// Every fault that can be injected, in the order of the menu.
 enum FaultMenu {
-  /// The names of the faults most often used in class, which are listed first.
+  /// The names of the faults most often used in teaching, which the menu lists first.
   private static let commonFaultNames: [String] = [
     "crash", "restart", "slow-links", "equivocate", "silence", FaultKind.lieToClients.keyword,
     "cut",
@@ -66,7 +66,7 @@ enum FaultMenu {
     return commonTemplates + all.filter { !commonFaultNames.contains($0.name) }
   }
 
-  /// Returns the menu items for a replica in the current state that match the search text.
+  /// Returns the fault menu's items for `replica`, filtered by the search text.
   static func items(
     for replica: ReplicaID, in world: World, countsCommands: Bool, _ filter: TypedFilter
   ) -> [FaultMenuItem] {
@@ -185,7 +185,8 @@ enum FaultMenu {
       }),
   ]
 
-  /// Every kind of Byzantine fault, with parameters that suit the current state.
+  /// Returns a menu template for every kind of Byzantine fault that is possible under the given
+  /// settings.
   private static func byzantineFaults(under settings: Settings) -> [FaultMenuTemplate] {
     FaultKind.Role.allCases.flatMap { role in
       FaultKind.all(under: settings).filter { $0.role == role }.map { kind in
@@ -216,7 +217,7 @@ enum FaultMenu {
 }
 
 extension ActiveFault.Behaviour {
-  /// The kind of fault that was requested, if this behaviour has one.
+  /// The kind of Byzantine fault, if this behaviour was injected with the `misbehave` command.
   fileprivate var kind: FaultKind? {
     if case .misconduct(let fault) = self { fault.kind } else { nil }
   }

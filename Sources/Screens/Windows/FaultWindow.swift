@@ -17,7 +17,8 @@ struct FaultWindow: ListWindow {
   }
 
   mutating func setSearch(_ filter: TypedFilter, after key: Key) -> Bool {
-    // A digit selects another replica, unless it is part of a later word, as in `partition 2`.
+    // Typing a digit selects that replica. It goes into the search text only after a space, as in
+    // `partition 2`.
     if case .character(let typed) = key, typed.isNumber, !filter.text.contains(" ") { return false }
     self = FaultWindow(filter: filter)
     return true

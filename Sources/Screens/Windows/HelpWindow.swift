@@ -45,7 +45,7 @@ struct HelpDrawing: Drawing {
       ? [[Span(filter.noMatchMessage)]] : Array(chapters.joined(separator: [[]]))
   }
 
-  /// The rows at which the chapters begin.
+  /// The row at which each section of the help text begins.
   var chapterStartRows: [Int] {
     let width: Int = Self.helpWidth(
       Region(size: display.size.isEmpty ? Size(columns: 80, rows: 24) : display.size))
@@ -155,7 +155,7 @@ struct HelpDrawing: Drawing {
         "Replay from the start, or close the open window (the remote's start button; never quits)"
       ),
     ]
-    // Omit keys that the user has rebound; the key chapters list their new meaning.
+    // Omit keys that the user has rebound; the sections on key bindings show their new meaning.
     return lines.filter { $0.key.map(scene.keys.defaultKey) == $0.key }.map {
       ($0.name, $0.meaning)
     }

@@ -83,7 +83,8 @@ struct InvariantsWindow: ListWindow {
     return nil
   }
 
-  /// Returns one plain-mode line per invariant, with its status and definition.
+  /// Returns one line per invariant, with its status and definition, for the line-based `--plain`
+  /// mode.
   func invariantLines(in scene: Scene) -> [String] {
     scene.world.invariants.map {
       "\($0.name), \(status(of: $0, in: scene).text): \(scene.cluster.replacingFormulas(in: $0.statement))"

@@ -2,10 +2,11 @@ internal import Cells
 internal import Language
 internal import Simulation
 
-/// One item of the jump window: a kind of moment on the timeline that the user can go to.
+/// One item of the "Jump to" window: a kind of step in the history that the user can jump to.
 enum JumpWindowItem: Hashable {
-  /// A stop of the lesson, counted from zero.
+  /// A point at which the lesson pauses, by zero-based index.
   case stop(Int)
+  /// A kind of event, such as a timeout or a new view.
   case target(NavigationTarget)
   /// A step at which a breakpoint's condition becomes true.
   case breakpoint(Condition)
@@ -17,8 +18,8 @@ struct JumpWindow: ListWindow {
   let isAboutReplica: Bool = true
   let isAboutStep: Bool = true
 
-  /// Returns the lesson's stops, the general navigation targets, a target for the selected replica,
-  /// and the breakpoints.
+  /// Returns everything that the user can jump to: the lesson's pauses, kinds of event, events at
+  /// the selected replica, and breakpoints.
   private func items(in scene: Scene) -> [JumpWindowItem] {
     let targets = NavigationTarget.withoutArguments + [.at(scene.replica)]
     let stops = (0..<(scene.lesson?.stopCount ?? 0)).map(JumpWindowItem.stop)

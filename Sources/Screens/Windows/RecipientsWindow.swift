@@ -41,8 +41,8 @@ struct RecipientsWindow: ListWindow {
     context.request(.applyAndClose(commands))
   }
 
-  /// Returns commands that block this message type to the unselected replicas and drop the copies
-  /// already in flight to them.
+  /// Returns commands that stop the unselected replicas from receiving this message type, including
+  /// messages already in flight.
   func commands(in world: World) -> [Command] {
     let filter: MessageFilter = MessageFilter(kind, views: affectedView(in: world).map { $0...$0 })
     let patterns: [LinkPattern] = candidates.filter { !selectedRecipients.contains($0) }.map {
@@ -52,8 +52,10 @@ struct RecipientsWindow: ListWindow {
       + patterns.filter { !world.copies(matching: $0, for: .drop).isEmpty }.map { .each(.drop, $0) }
   }
 
-  /// Returns the view to which the fault is limited, so that a later view can recover; nil if the
-  /// messages carry no view.
+  /// Returns the only view whose messages are blocked, so that the cluster can recover in a later
+  /// view.
+  ///
+  /// Returns nil, which blocks all of them, for messages without a view and for Multi-Paxos.
   private func affectedView(in world: World) -> View? {
     guard kind != .request, kind != .checkpoint, !world.settings.protocol.hasBallots else {
       return nil

@@ -24,8 +24,8 @@ extension Scene {
     return inside
   }
 
-  /// Wordings of the warning that protocol rules are disabled, longest first; empty if none is
-  /// disabled.
+  /// Alternative texts, from longest to shortest, that warn that protocol rules are disabled; empty
+  /// if all are enabled.
   var disabledRulesWarnings: [String] {
     let disabledRules = settings.rulesDisabledByUser
     guard let first = disabledRules.first else { return [] }

@@ -29,8 +29,8 @@ extension ScrollingWindow {
 
   /// Scrolls the window and returns true if `key` is a scrolling key.
   ///
-  /// A window that describes the current step leaves the page keys free for stepping through the
-  /// history.
+  /// A window that describes the current step scrolls only by line, so that Page Up and Page Down
+  /// still move through the history.
   mutating func scroll(with key: Key, _ context: ActionContext) -> Bool {
     let distances: [Key: Int] = [
       .up: -1, .down: 1, .character("j"): 1, .pageUp: -10, .pageDown: 10, .home: -10_000,
@@ -57,8 +57,9 @@ extension ScrollingWindow {
 struct TextWindow: ScrollingWindow {
   let title: String
   let lines: [String]
-  /// Whether the text is a report, in which each line is a paragraph and no key symbols need
-  /// converting.
+  /// Whether the text is a report.
+  ///
+  /// Each line is then shown as a paragraph, and symbols such as arrows are not converted to ASCII.
   var isReport: Bool = false
   var scroll: Int = 0
 

@@ -19,8 +19,8 @@ struct StateWindow: ScrollingWindow {
   }
 }
 
-/// Lists a replica's progress, key-value state and disk contents, and its twin instance if it has
-/// one.
+/// Lists a replica's progress, key-value state and disk contents, and its twin (a second running
+/// copy) if it has one.
 struct StateDrawing: Drawing {
   let scene: Scene
   let id: ReplicaID
@@ -99,8 +99,10 @@ struct StateDrawing: Drawing {
     ]
   }
 
-  /// Returns the sections for a simulation state; every step yields the same sections, so that they
-  /// can be compared by index.
+  /// Returns the window's sections for one simulation state.
+  ///
+  /// The sections come in the same order at every step, so two steps can be compared section by
+  /// section.
   private func stateSections(_ world: World) -> [StateSection] {
     guard let replica = world.pbft(id) else { return crashTolerantSections(world) }
     let (stable, low, high) = (replica.stable.sequence, replica.low, replica.high)
@@ -124,7 +126,8 @@ struct StateDrawing: Drawing {
       ]
   }
 
-  /// Returns the message cost of each client's latest request, followed by the normal-case cost.
+  /// Returns lines with the number of messages that each client's latest request used, and the
+  /// number needed in the normal case.
   private func costLines(_ world: World) -> [[Span]] {
     world.latestRequests.flatMap { request -> [[Span]] in
       let cost: RequestCost = scene.lookups.costs.fullCost(of: request, upTo: world.step)

@@ -4,7 +4,8 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// The window that lists the selected replica's values, any of which the user can watch.
+/// The window that lists the selected replica's variables, such as its view and watermarks, so that
+/// the user can watch them.
 struct ValuesWindow: ListWindow {
   var choice: Int
 

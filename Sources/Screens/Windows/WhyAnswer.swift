@@ -4,14 +4,15 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// The explanation in the Why window: the reasons as lines, and the commands that would change the
-/// outcome.
+/// The Why window's explanation of a replica's progress, with suggested commands that would unblock
+/// the replica.
 struct WhyAnswer: Hashable {
   var lines: [String]
   var remedies: [Command] = []
-  /// Whether the first remedy is sufficient by itself.
+  /// Whether the first suggested command is enough by itself to unblock progress.
   var isFirstRemedySufficient = true
-  /// The heading, if the answer is about a waiting client instead of the selected cell.
+  /// A heading that replaces the default one when the answer explains a waiting client rather than
+  /// the selected phase.
   var heading: String?
 }
 
@@ -35,8 +36,10 @@ extension WhyDrawing {
       isFirstRemedySufficient: remedies.isFirstSufficient)
   }
 
-  /// Explains why clients are waiting although the replica is up to date, which the optimisations
-  /// of section 5 allow; otherwise nil.
+  /// Explains why clients are still waiting although the selected replica is up to date; returns
+  /// nil in any other situation.
+  ///
+  /// This can happen with the optimisations of section 5 of the paper.
   private func waitingClients(insteadOf reason: Reason, _ cell: WhyCell) -> WhyAnswer? {
     guard world.settings.hasOptimisations, cell.milestone == .prePrepared,
       !world.isCrashed(scene.replica), cell.sequence == world.lastExecuted(of: scene.replica).next,
@@ -63,8 +66,8 @@ extension WhyDrawing {
       heading: "\(scene.replica) is up to date. Why \(first.request) is waiting")
   }
 
-  /// Describes the event at which a sequence number reached the cell's phase, with the rules that
-  /// applied.
+  /// Describes the event at which the selected sequence number reached the selected phase, with the
+  /// protocol rules that applied.
   private func explainReachedMilestone(_ cell: WhyCell) -> WhyAnswer {
     for traceEvent in history.recentEvents.reversed().joined().reversed()
     where reachesMilestone(traceEvent.kind, scene.replica, cell) {
@@ -91,8 +94,7 @@ extension WhyDrawing {
     }
   }
 
-  /// Returns the remedies without alternative `run` commands, so that waiting is suggested only
-  /// once.
+  /// Removes `run` commands that differ from the first one, so that waiting is suggested only once.
   private static func removingExtraWaits(_ remedies: [Command]) -> [Command] {
     func isWaiting(_ command: Command) -> Bool {
       if case .run = command { true } else { false }

@@ -4,7 +4,9 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// Draws the Why window: the last event's rules, a grid of one replica's phases, and the
+/// Draws the Why window, which explains one replica's progress.
+///
+/// It shows the rules applied in the last event, a grid of sequence numbers and phases, and an
 /// explanation of the selected cell.
 struct WhyDrawing: Drawing {
   let scene: Scene
@@ -160,7 +162,7 @@ struct WhyDrawing: Drawing {
 
 /// The contents and regions of the Why window.
 struct WhyLayout {
-  /// The columns of the grid.
+  /// The protocol phases, one for each column of the grid.
   let milestones: [Milestone]
   let area, event, grid: Region
   /// The region for the explanation, including the divider above it.

@@ -3,9 +3,13 @@ internal import Explanations
 internal import PBFT
 internal import Simulation
 
-/// The plain-mode query for the cost of a request.
+/// Answers the `cost` command of the line-based `--plain` mode.
 extension QuorumsDrawing {
-  /// The cost of the named request, or of each client's latest; nil if the words name no request.
+  /// Describes the message delays, messages and cryptographic operations of the request that
+  /// `words` names, such as `alice/1`.
+  ///
+  /// If `words` is empty, each client's latest request is described. Returns nil if the name is
+  /// invalid.
   func costLines(_ words: [String]) -> [String]? {
     guard world.supports(.certificates) else {
       return ["the cost of a request is counted only in PBFT; `diagram` lists its messages"]

@@ -115,7 +115,7 @@ extension [String] {
   }
 }
 
-/// Describes the Quorums tab for plain mode, with one fact per line.
+/// Describes the Quorums tab for the line-based `--plain` mode, with one fact per line.
 extension QuorumsDrawing {
   /// The title, the votes that each replica has and is missing, the replies, and the message cost.
   var plainQuorumLines: [String] {
@@ -160,8 +160,9 @@ extension QuorumsDrawing {
 }
 
 extension VoteStatus {
-  /// Whether the vote is unusual enough for its own sentence, rather than simply counted, late or
-  /// still awaited.
+  /// Whether the vote needs a sentence of explanation.
+  ///
+  /// A vote that is simply counted, late or still awaited does not.
   fileprivate var needsExplanation: Bool {
     switch state {
     case .counts: conflictingVote != nil

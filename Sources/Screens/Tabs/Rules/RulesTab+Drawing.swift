@@ -3,8 +3,10 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// Draws the Rules tab: each protocol rule with the property it protects, its counts in this run,
-/// and whether it is enabled.
+/// Draws the Rules tab.
+///
+/// Each row shows a protocol rule, whether it is enabled, the property that it protects, and how
+/// often it accepted or blocked something.
 struct RulesDrawing: ClickableDrawing {
   let scene: Scene
   let tab: RulesTab
@@ -67,7 +69,8 @@ struct RulesDrawing: ClickableDrawing {
       } + [Span(columns.titleWidth > 0 ? "  " + rule.title(under: settings) : "", style)]
   }
 
-  /// Returns whether the last step changed the rule's accepted count and its blocked count.
+  /// Returns two flags: whether the last step changed how often the rule accepted something, and
+  /// how often it blocked something.
   private func changedCounts(_ rule: Rule) -> [Bool] {
     [
       scene.hasChanged { $0.coverage[rule].accepted },
@@ -81,7 +84,8 @@ struct RulesDrawing: ClickableDrawing {
     return text.prefix(max(width - 2, 0)) + Screens.text(glyphs.ellipsis) + " "
   }
 
-  /// Returns the rule's accepted count and blocked count up to the current step.
+  /// Returns two numbers: how often the rule has accepted something so far, and how often it has
+  /// blocked something.
   func counts(of rule: Rule) -> [Int] {
     let counts = world.coverage[rule]
     return [counts.accepted, counts.heldBack]

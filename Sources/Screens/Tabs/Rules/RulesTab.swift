@@ -6,15 +6,18 @@ internal import PBFT
 internal import Search
 internal import Simulation
 
-/// The Rules tab: the list of protocol rules, with each rule's accepted and blocked counts.
+/// The Rules tab: the list of protocol rules, with how often each has accepted or blocked
+/// something.
 struct RulesTab: TabDefinition {
   /// The index of the selected rule among those that are listed.
   var selectedIndex: Int = 0
   private(set) var filter: TypedFilter = TypedFilter()
-  /// The result of the filter, kept because a search takes longer than a frame.
+  /// The rules that match the search text, cached because searching is too slow to repeat for every
+  /// frame.
   private(set) var matches: [Rule] = Rule.allCases
-  /// Whether typed letters search the list; false when a lesson opened the tab, so that the
-  /// presenter's shortcuts keep working.
+  /// Whether typing letters searches the list.
+  ///
+  /// It is false when a lesson opened the tab, so that letters still act as shortcuts.
   var isSearchable: Bool = true
 
   static let title = "Rules"
@@ -46,7 +49,7 @@ struct RulesTab: TabDefinition {
     selectedIndex = selected.flatMap(rules(in: scene).firstIndex) ?? 0
   }
 
-  /// Lists all rules, and selects the one that a lesson names.
+  /// Clears the search and selects `rule`, for a lesson that points at that rule.
   mutating func show(_ rule: Rule?, in scene: Scene) {
     (filter, matches) = (TypedFilter(), Rule.allCases)
     selectedIndex = rule.flatMap(rules(in: scene).firstIndex) ?? selectedIndex
@@ -129,7 +132,8 @@ extension RulesDrawing {
     return "accepted \(counts[0]), blocked \(counts[1])"
   }
 
-  /// Plain-mode lines on the faults that count against f, the disabled rules and the faulty links.
+  /// Lines for `--plain` mode that list the faults counting towards the limit f, the disabled rules
+  /// and the faulty links.
   fileprivate var faultLines: [String] {
     var lines = [formatter.sentence(world.guarantee)]
     let disabledRules = settings.rulesDisabledByUser

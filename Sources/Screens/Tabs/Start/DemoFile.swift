@@ -9,7 +9,7 @@ package struct DemoFile: Hashable, Sendable {
   package let path: String
   /// The scenario's title.
   package let title: String
-  /// The number of lesson stops; nil for a saved session.
+  /// The number of points at which the lesson pauses; nil for a saved session.
   package let stops: Int?
   package let kind: Kind
   /// The course topics that the scenario covers.

@@ -1,7 +1,9 @@
 internal import Language
 package import PBFT
 
-/// A heading under which the Start tab and `pbftscope demos` list scenarios, in the order shown.
+/// A heading under which the Start tab and `pbftscope demos` list scenarios.
+///
+/// The cases are in display order.
 package enum DemoGroup: Hashable, Sendable, CaseIterable {
   case firstLecture
   /// Scenarios without a `topic` line, such as a user's own files.
@@ -41,7 +43,10 @@ package enum DemoGroup: Hashable, Sendable, CaseIterable {
       .filter { !$0.indices.isEmpty }
   }
 
-  /// A rule demo is listed with its rule, and any other scenario with its first topic.
+  /// Chooses a scenario's group.
+  ///
+  /// Apart from the introductory lessons, a scenario goes under the topic of the rule that it
+  /// demonstrates, or else under its own first topic.
   init(name: String, kind: DemoFile.Kind, topics: [CourseTopic]) {
     if kind == .lesson, Self.firstLessons.contains(name) {
       self = .firstLecture

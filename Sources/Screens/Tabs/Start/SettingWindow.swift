@@ -34,7 +34,7 @@ struct SettingWindow: ListWindow {
     choice = Self.values(of: subject).map(\.text).firstIndex(of: currentValue) ?? 0
   }
 
-  /// The values that are offered.
+  /// The suggested values that the window lists.
   var values: [Completion] { Self.values(of: subject) }
 
   private static func values(of subject: Subject) -> [Completion] {
@@ -61,7 +61,8 @@ struct SettingWindow: ListWindow {
   /// Whether the user may type a value other than the suggested ones.
   var acceptsTypedValue: Bool { if case .cluster = subject { true } else { false } }
 
-  /// Returns the value on a line; nil for the typed-value line while it is empty.
+  /// Returns the value on the given line of the list; nil if that is the line for typing a value
+  /// and nothing has been typed.
   func value(_ line: Int) -> String? {
     if values.indices.contains(line) { return values[line].text }
     return typedValue.isEmpty ? nil : typedValue
@@ -117,9 +118,9 @@ struct SettingWindow: ListWindow {
     return true
   }
 
-  /// Returns whether a character is typed into the value.
+  /// Returns whether a pressed key should be appended to the value being typed.
   ///
-  /// A value starts with a digit or with the first letter of a suggested value.
+  /// A value must start with a digit or with the first letter of a suggested value.
   private func isValueCharacter(_ character: Character) -> Bool {
     guard acceptsTypedValue, character.isASCII else { return false }
     if character.isNumber || !typedValue.isEmpty {

@@ -45,10 +45,13 @@ extension StartTab {
       .timerSpread, .scheme,
     ] + Setting.optimisations
 
-  /// The sections of the tab, each with its rows; during a search, the rows that match.
+  /// Returns the tab's sections with their rows.
+  ///
+  /// During a search, returns a single section with the matching rows.
   func sections(in scene: Scene) -> [(title: String, rows: [StartRow])] {
     guard !filter.isEmpty else { return allSections(in: scene) }
-    // A lesson's search terms include its course questions, so omit the separate question rows.
+    // Omit the "common questions" rows, because searching for a question already finds the lesson
+    // that answers it.
     let rows: [StartRow] = allSections(in: scene).flatMap(\.rows).uniqued().filter {
       if case .topic = $0 { false } else { true }
     }
@@ -98,7 +101,9 @@ extension StartTab {
       + indexes.filter { !$0.rows.isEmpty } + [("Set up a new cluster", setupRows)]
   }
 
-  /// Selects the row of a demo, or else the first row; for an exercise, the one in the list of all exercises.
+  /// Selects the row of the demo at `path`, or the first row if there is no such demo.
+  ///
+  /// An exercise is listed twice; its row under "All exercises in order" is selected.
   mutating func select(demoAt path: String?, in scene: Scene) {
     let index: Int? = scene.library.demos.firstIndex { $0.path == path }
     selectedIndex = index.flatMap { rows(in: scene).lastIndex(of: .demo($0)) } ?? 0

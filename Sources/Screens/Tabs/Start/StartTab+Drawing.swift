@@ -2,7 +2,7 @@ internal import Cells
 internal import Language
 internal import Simulation
 
-/// The list of demos, and the settings for a new cluster.
+/// Draws the Start tab: the list of demos, and the settings for a new cluster.
 struct StartDrawing: ClickableDrawing {
   let scene: Scene
   let tab: StartTab
@@ -161,7 +161,7 @@ extension StartDrawing {
     return Span("\(text(glyphs.done)) \(pluralised(count, "command"))", .done)
   }
 
-  /// The kind and number of a demo, such as `Lesson 4`; the name of a file that has no number.
+  /// Returns a demo's kind and number, such as `Lesson 4`, or its file name if it has no number.
   private func label(_ demo: DemoFile) -> String {
     let number: Int? = Int(demo.name.prefix { $0.isNumber })
     return switch demo.kind {

@@ -2,8 +2,8 @@ internal import Simulation
 
 /// The history's branches in display order, each below the branch that it forked from.
 ///
-/// Among siblings, the latest fork comes first. The vertical line down to a branch therefore passes
-/// to the left of all the rows between the branch and its parent, and crosses none of them.
+/// Among siblings, the latest fork comes first, so that the line from a parent down to a child
+/// never crosses another branch's bar.
 struct BranchTree {
   struct Row: Hashable {
     let branch: Int

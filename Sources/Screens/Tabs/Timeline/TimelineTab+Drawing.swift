@@ -13,7 +13,7 @@ struct TimelineLayout {
   let bar: TimelineBar
 }
 
-/// The tree of branches, with a timeline bar and a summary for each.
+/// Draws the Timeline tab: the tree of branches, with a timeline bar and a summary for each.
 struct TimelineDrawing: ClickableDrawing {
   let scene: Scene
   let tab: TimelineTab
@@ -96,7 +96,8 @@ struct TimelineDrawing: ClickableDrawing {
 
   /// Draws the visible parts of the vertical lines that connect branches to their parents.
   ///
-  /// Returns the visible rows whose first cell lies on such a line, and so needs a T-junction.
+  /// Returns the visible rows whose bar starts on one of these lines; such a bar must start with a
+  /// T-junction.
   private func drawVerticals(
     _ buffer: inout CellBuffer, _ layout: TimelineLayout, _ tree: BranchTree
   ) -> Set<Int> {

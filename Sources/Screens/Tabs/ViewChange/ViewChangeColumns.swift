@@ -3,19 +3,22 @@ internal import PBFT
 
 /// The columns of a view-change table that fit in a given width, and their positions.
 ///
-/// As space shrinks, the sequence numbers lose their padding, then deliveries become symbols, and
-/// finally both scroll around the selection. The new primary's column is always shown.
+/// As space shrinks, the sequence-number columns get narrower, then delivery statuses are shown as
+/// symbols instead of words. Finally, only the columns near the selection are shown. The new
+/// primary's column is always shown.
 struct ViewChangeColumns {
-  /// The spans of the sender's name and of the base column, which shows a checkpoint or VR's last
-  /// normal view.
+  /// The horizontal ranges of the first two columns: the sender's name, and its checkpoint (in VR,
+  /// its last normal view).
   let label, base: Range<Int>
   let sequences: [(n: SequenceNumber, span: Range<Int>)]
-  /// The horizontal span from the start of the base column to the divider.
+  /// The horizontal range of a message's contents, from the checkpoint column to the vertical
+  /// divider.
   let contents: Range<Int>
   let deliveries: [(column: ViewChangeTable.Column, span: Range<Int>)]
-  /// Whether the sequence-number columns are wide enough for the long forms `seq 5` and `A (0)`.
+  /// Whether the sequence-number columns have space for the long forms: `seq 5` instead of `5`, and
+  /// `A (0)` instead of `A(0)`.
   let isWide: Bool
-  /// Whether the delivery columns are wide enough for a word rather than a symbol.
+  /// Whether there is space to show each delivery status as a word rather than a symbol.
   let hasWords: Bool
   let hiddenSequences, hiddenDeliveries: Int
 
@@ -25,7 +28,8 @@ struct ViewChangeColumns {
   struct PreferredWidths {
     let label, base: Int
     let wideEntry, narrowEntry: Int
-    /// The width of the headings, timers and remarks between the labels and the divider.
+    /// The width for the headings, timers and remarks between the senders' names and the vertical
+    /// divider.
     let contents: Int
     let symbol: Int
   }

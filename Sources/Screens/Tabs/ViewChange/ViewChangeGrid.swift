@@ -5,10 +5,10 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// Builds the lines of a view-change table for one width.
+/// Builds the lines of a view-change table for a given screen width.
 ///
-/// The reports (each replica's VIEW-CHANGE) come first, then a separator, then the results (the
-/// NEW-VIEW).
+/// The rows for the replicas' VIEW-CHANGEs ("reports") come first, then a separator, then the rows
+/// for the NEW-VIEW ("results").
 struct ViewChangeGrid {
   private typealias Piece = ViewChangeLine.Piece
   private typealias Row = ViewChangeTable.Row
@@ -125,8 +125,9 @@ struct ViewChangeGrid {
     .item(.onTab(ViewChangeAction.choose(item)))
   }
 
-  /// Returns a replica's row; a replica that has not requested the view change shows its timer
-  /// instead of entries.
+  /// Returns the line for a replica's VIEW-CHANGE.
+  ///
+  /// If the replica has not sent one, the line shows its view-change timer.
   func line(ofReport row: ViewChangeTable.Row) -> ViewChangeLine {
     let name: String = drawing.rowName(row, in: table)
     let isCrashedOrFaulty: Bool =
@@ -338,7 +339,8 @@ extension ViewChangeDrawing {
     return parts.joined(separator: " ")
   }
 
-  /// The symbols for the new primary and for a crashed or faulty replica, in one word; empty if none applies.
+  /// Returns the symbols that mark a replica as the new primary, crashed or faulty, joined in one
+  /// string; empty if none applies.
   fileprivate func mark(of id: ReplicaID, in table: ViewChangeTable) -> [String] {
     let fault: Unicode.Scalar? =
       world.isCrashed(id) ? glyphs.crashed : world.isFaulty(id) ? glyphs.faulty : nil
@@ -358,8 +360,8 @@ extension ViewChangeDrawing {
     }
     let gap: String = isWide ? " " : ""
     return switch entry {
-    // Omit the view for a made-up digest, whose name is already as wide as a request label plus a
-    // view.
+    // A digest that a faulty replica made up has a long name, so omit its view to keep the column
+    // narrow.
     case .reported(let digest, _) where formatter.isMadeUp(digest): [name(digest)]
     case .reported(let digest, let view):
       [name(digest)] + (view.map { [Span("\(gap)(\($0.name))")] } ?? [])

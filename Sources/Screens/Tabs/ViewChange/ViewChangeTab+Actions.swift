@@ -149,8 +149,9 @@ extension ViewChangeTab {
     show(table.views[(currentIndex + 1) % table.views.count], in: context.scene)
   }
 
-  /// Shows the change to `view`; choosing the latest one makes the tab follow new view changes
-  /// again.
+  /// Shows the view change that leads to `view`.
+  ///
+  /// If that is the latest one, the tab also moves on to later ones as they begin.
   fileprivate mutating func show(_ view: View, in scene: Scene) {
     let latest: View = ViewChangeTable(
       of: nil, viewChangeEvents.past(of: scene.history), in: scene.world

@@ -5,7 +5,7 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// The table of a view change, with its captions.
+/// Draws the View change tab: the table of one view change, with its captions.
 struct ViewChangeDrawing: Drawing {
   let scene: Scene
   let tab: ViewChangeTab
@@ -38,7 +38,8 @@ struct ViewChangeDrawing: Drawing {
     return (panel.isEmpty ? [] : [scene.viewPanel(table.view, panel)]) + [tablePart]
   }
 
-  /// Returns the region that shows the delivery of a message copy; nil if it is not visible.
+  /// Returns the table cell that shows the delivery status of the message with this ID; nil if it
+  /// is not visible.
   func deliveryRegion(ofCopy id: Int, _ region: Region) -> Region? {
     viewChangePieces(tab.table(in: scene), in: region).first { $0.piece.messageID == id }?
       .region
@@ -82,8 +83,8 @@ struct ViewChangeDrawing: Drawing {
     let heading: [ViewChangeLine] = allocate([grid.headings[0]]) + [grid.headings[1]]
     let stages: [ViewChangeLine] = allocate(text: stageLine(table, captions, width: size.columns))
     let footer: [ViewChangeLine] = allocate([grid.footer])
-    // If the selected replica is highlighted in the table, its caption has lower priority than the
-    // notes.
+    // If the table already highlights the selected replica, the "Selected:" caption gets a row only
+    // after the important notes do.
     let isSelectedReplicaInTable: Bool =
       item == nil && table.reports.contains { $0.sender == scene.replica }
     var caption: [ViewChangeLine] =
@@ -212,7 +213,9 @@ struct ViewChangeDrawing: Drawing {
   }
 }
 
-/// Chooses the notes that fit below the table, the most important first, and keeps them in reading order.
+/// Chooses which explanatory notes fit below the table.
+///
+/// Notes are chosen by importance but shown in their original order.
 private struct NoteLayout {
   private let notes: [ViewChangeNote]
   private let width: Int

@@ -4,11 +4,12 @@ internal import Explanations
 internal import PBFT
 internal import Simulation
 
-/// The View change tab: a table of what each replica reports, what the new view re-proposes, and every delivery.
+/// The View change tab: a table of each replica's VIEW-CHANGE, the requests that the NEW-VIEW
+/// re-proposes, and which messages have arrived.
 struct ViewChangeTab: TabDefinition {
-  /// The view that is shown; nil follows the latest view change.
+  /// The view whose view change is shown; nil shows the latest view change.
   var view: View?
-  /// The selected delivery or sequence number; nil while a replica is selected.
+  /// The selected table cell or sequence-number column; nil while a replica is selected.
   var item: ViewChangeItem?
   /// The view whose table `item` was selected in.
   var viewOfItem: View?
@@ -51,7 +52,8 @@ struct ViewChangeTab: TabDefinition {
       else {
         return .replica(scene.replica)
       }
-      // The copy in flight may have been forwarded by a replica other than its author.
+      // The message in flight may have been forwarded, so its sender need not be the replica that
+      // created it.
       let sender: Principal =
         scene.world.inFlight.first { $0.id == delivery.record.id }?.from ?? .replica(row.sender)
       return .copy(
