@@ -6,8 +6,9 @@ import Simulation
 import Testing
 
 @Suite struct `Sentences about MACs and the optimisations` {
-  /// A scenario that covers tentative execution, a rollback, a view change, a waiting read, a
-  /// restart and decision forwarding.
+  /// Commands that cause a tentative execution, a rollback, a view change and a delayed read.
+  ///
+  /// R0 then restarts and catches up through DECIDED messages, which forward a committed request.
   private static let run = """
     cut COMMIT *>* v0
     request alice put x 1
@@ -20,7 +21,7 @@ import Testing
     """
 
   @Test(arguments: ["n=4", "n=5 requests=signed"])
-  func `the sentences for a run with MACs cover each feature and never say "signed by"`(
+  func `the event sentences of a run with MACs describe each optimisation`(
     settings: String
   ) throws {
     let allOptimisations = "auth=macs tentative=on reads=fast digest-replies=on scheme=ideal"

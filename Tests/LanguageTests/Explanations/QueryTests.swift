@@ -5,7 +5,7 @@ import Simulation
 import Testing
 
 /// Tests the answers to `why` queries, which explain why something has or has not happened.
-@Suite struct `Why queries` {
+@Suite struct `Answers to the "why" command` {
   private static let configuration = Configuration(
     leastLatency: .milliseconds(60), mostLatency: .milliseconds(60), scheme: .ideal)
 
@@ -24,7 +24,7 @@ import Testing
     return formatter.answer(query, in: world)
   }
 
-  @Test func `a why query explains what blocks a phase, or which votes completed it`() throws {
+  @Test func `the why command explains what blocks a phase, or which votes completed it`() throws {
     let stuck = try world(["crash R3", "cut R2>R1", "request alice put x 1", "run 170ms"])
     #expect(
       try answer("why R1 prepared 1", in: stuck).dropFirst() == [
@@ -62,7 +62,7 @@ import Testing
       ])
   }
 
-  @Test func `a why query suggests waiting if that suffices, or else the first repair needed`()
+  @Test func `the why command suggests a command that lets the replica make progress`()
     throws
   {
     let cases = [
@@ -78,7 +78,7 @@ import Testing
     }
   }
 
-  @Test func `a why query explains a waiting client, or says that none is waiting`() throws {
+  @Test func `the why command explains why a client is waiting, or says that none is`() throws {
     let stuck = try world(["crash R0", "request alice put x 1", "run 2s"])
     let lines = try answer("why", in: stuck)
     #expect(
@@ -95,7 +95,7 @@ import Testing
     ("why R1 prepard 1", "prepared"), ("why R1 prepared 0", "start at 1"),
     ("why alice 3", "unexpected"), ("wy", "why"),
   ])
-  func `an invalid why query is rejected with a helpful error`(
+  func `an invalid why command is rejected with a helpful error`(
     question: String, expectedText: String
   ) {
     do {
@@ -122,7 +122,7 @@ import Testing
         let lines =
           [formatter.sentence(traceEvent)] + formatter.rules(behind: traceEvent, among: step)
         #expect(lines.allSatisfy { !$0.isEmpty && !$0.contains("Optional") })
-        // Every rule result must name the node at which it occurred.
+        // Each line about a rule check must name the replica or client that made the check.
         #expect(!lines.contains { $0.hasPrefix("in this case: ") }, "\(lines)")
         explanations.append(lines)
       }

@@ -65,7 +65,7 @@ private let formatter = EventFormatter(digests: [digestA, digestB])
         "but no correct replica has executed it"))
   }
 
-  @Test func `the guarantee sentence compares the fault count with f and names faulty replicas`()
+  @Test func `the fault summary compares the fault count with f and names the faulty replicas`()
     throws
   {
     var world = World(Configuration(scheme: .ideal))

@@ -125,7 +125,7 @@ import Testing
   ]
 
   @Test(arguments: situations)
-  func `a waiting request gets the expected explanation and at least one remedy`(
+  func `a waiting request gets the expected explanation and at least one suggested fix`(
     situation: Situation
   ) throws {
     let base = Configuration(

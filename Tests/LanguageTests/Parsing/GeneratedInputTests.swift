@@ -10,9 +10,9 @@ import Testing
 @testable import Scenarios
 @testable import Screens
 
-/// Generated input must either work or be rejected with a full sentence.
+/// Randomly generated input must either work or be rejected with a readable error message.
 ///
-/// A trap would abort the test run.
+/// It must never crash the program, which would abort the test run.
 @Suite struct `Every input in every kind of cluster` {
   private static let clusters = [
     "world scheme=ideal", "world protocol=vr scheme=ideal", "world protocol=paxos scheme=ideal",
@@ -69,7 +69,7 @@ import Testing
   }
 
   @Test(arguments: clusters)
-  func `random conditions and command sequences work or are rejected with a sentence`(
+  func `random conditions and command sequences work or give a readable error`(
     cluster: String
   ) throws {
     let (start, initialGenerator) = try model(cluster)
@@ -94,9 +94,10 @@ import Testing
   }
 
   @Test(arguments: clusters)
-  func `random lesson statements work or are rejected with a sentence`(cluster: String) throws {
+  func `random lesson statements work or give a readable error`(cluster: String) throws {
     var (generator, playedKeywords) = (try model(cluster).1, Set<String>())
-    // `show`, `point` and `answer` are repeated, because each has many variants.
+    // Forms 0, 3 and 7 (`show`, `point` and `answer`) are generated more often, because each has
+    // many variants.
     let forms = (0..<5).flatMap { _ in
       Array(0..<SyntaxGenerator.lessonForms) + [0, 0, 3, 3, 3, 7, 7, 7, 7, 7, 7]
     }

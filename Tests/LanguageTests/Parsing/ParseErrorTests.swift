@@ -4,7 +4,7 @@ import Scenarios
 import Simulation
 import Testing
 
-@Suite struct `Parse errors give a location, a reason and a remedy` {
+@Suite struct `Parse errors give a location, a reason and a suggested fix` {
   @Test(arguments: [
     (
       "crsh R0",
@@ -156,7 +156,7 @@ import Testing
   }
 
   @Test(arguments: ["world n=7", "title \"x\""])
-  func `a world or title line outside the file's header is rejected`(text: String) {
+  func `a "world" or "title" line outside the file's header is rejected`(text: String) {
     let error = #expect(throws: LanguageError.self) {
       try Scenario.Statement(parsing: text, in: Vocabulary())
     }
@@ -165,7 +165,7 @@ import Testing
       error?.description == "line 1, column 1: `\(word)` belongs at the top of a scenario file")
   }
 
-  @Test func `a key longer than 64 bytes is rejected`() {
+  @Test func `a request with a key longer than 64 bytes is rejected`() {
     let error = #expect(throws: LanguageError.self) {
       try Command(
         parsing: "request alice get " + String(repeating: "k", count: 65), in: Vocabulary())
@@ -180,7 +180,7 @@ import Testing
     #expect(throws: LanguageError.self) { try Condition(parsing: many, in: Vocabulary()) }
   }
 
-  @Test func `random text never traps a parser, and what parses also round-trips`() {
+  @Test func `random text never crashes a parser`() {
     let words = [
       "run", "until", "forge", "R0", "R1>", "R2", ">", "<>", "*", "alice", "bob/1", "#", "#7", "1",
       "v0", "n1", "\"", "\\", "(", ")", "not", "and", "or", "within", "5s", "..", "=", "world", "n",

@@ -3,10 +3,10 @@ import PBFT
 import Simulation
 import Testing
 
-/// A vocabulary with enough replicas and clients for every name that the generator produces.
+/// Parser limits that allow every replica and client name that the random generator produces.
 private let largeVocabulary = Vocabulary(replicaCount: 13, clientCount: 12)
 
-@Suite struct `The language prints what it parses` {
+@Suite struct `Printing and reparsing commands and conditions` {
   @Test(arguments: 0..<SyntaxGenerator.commandForms)
   func `every command is unchanged by printing and reparsing`(form: Int) throws {
     var generator = SyntaxGenerator(seed: UInt64(form) + 1)
@@ -107,7 +107,7 @@ private let largeVocabulary = Vocabulary(replicaCount: 13, clientCount: 12)
     ("run until alice/1 accepted at", "run until alice/1 accepted at"),
     ("heal", "heal"), ("load off", "load off"), ("fire R1 view-change", "fire R1 view-change"),
   ])
-  func `a command has one canonical text`(typed: String, canonical: String) throws {
+  func `different spellings of a command are printed in one canonical form`(typed: String, canonical: String) throws {
     #expect(try Command(parsing: typed, in: Vocabulary()).text == canonical)
   }
 
@@ -117,7 +117,7 @@ private let largeVocabulary = Vocabulary(replicaCount: 13, clientCount: 12)
       parsed == .or(.idle, .and(.not(.crashed(ReplicaID(0))), .violated(nil))))
   }
 
-  @Test func `the letters that name digests never clash with keywords`() {
+  @Test func `the letters that label digests (A, B, AA) never clash with keywords`() {
     for index in 0..<20_000 {
       #expect(DigestLetters.index(of: DigestLetters.name(of: index)) == index)
     }

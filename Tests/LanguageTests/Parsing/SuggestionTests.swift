@@ -3,8 +3,8 @@ import PBFT
 import Simulation
 import Testing
 
-/// A vocabulary that knows every name the generator produces, so that only the damaged word causes
-/// an error.
+/// Parser limits that allow every generated replica and client name, so that only a deliberately
+/// damaged word causes an error.
 private let largeVocabulary = Vocabulary(replicaCount: 13, clientCount: 12)
 
 @Suite struct `Suggestions in parse errors` {
@@ -72,7 +72,7 @@ private let largeVocabulary = Vocabulary(replicaCount: 13, clientCount: 12)
     return words.joined(separator: " ")
   }
 
-  @Test func `suggestions fix the error in damaged commands and conditions`() {
+  @Test func `a "did you mean" suggestion fixes the error in a mistyped command or condition`() {
     var generator = SyntaxGenerator(seed: 12)
     var suggested = 0
     for round in 0..<3_000 {
@@ -97,7 +97,7 @@ private let largeVocabulary = Vocabulary(replicaCount: 13, clientCount: 12)
     #expect(suggested > 1_000)
   }
 
-  @Test func `suggestions fix the error in damaged history commands`() {
+  @Test func `a "did you mean" suggestion fixes the error in a mistyped history command`() {
     var generator = SyntaxGenerator(seed: 13)
     var suggested = 0
     for round in 0..<2_000 {

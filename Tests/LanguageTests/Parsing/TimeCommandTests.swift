@@ -30,7 +30,7 @@ private let largeVocabulary = Vocabulary(replicaCount: 13, clientCount: 12)
     ("break off", "break off"), ("break off idle", "break off idle"),
     ("name delay-R1_2", "name delay-R1_2"),
   ])
-  func `a history command has one canonical text`(typed: String, canonical: String) throws {
+  func `different spellings of a history command are printed in one canonical form`(typed: String, canonical: String) throws {
     #expect(try TimeCommand(parsing: typed, in: Vocabulary()).text == canonical)
   }
 
@@ -216,7 +216,7 @@ private let largeVocabulary = Vocabulary(replicaCount: 13, clientCount: 12)
     #expect(player.passed && player.outcomes.count == 4)
     #expect(player.history.branches.map(\.name) == ["main", "crashed"])
     #expect(player.history.step == 11 && player.history.branch == 1)
-    // Thirteen steps of the first branch, then three of the other.
+    // The main branch has 13 steps, and the branch `crashed` adds 3.
     #expect(player.history.stepCount == 16 && reportedSteps == 16)
   }
 }

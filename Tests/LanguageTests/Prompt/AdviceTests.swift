@@ -53,7 +53,7 @@ import Testing
     ("request admin members 0: +R4", "the setting spare=; try `world spare=2`"),
     ("crash primary", "\"primary\" is not a replica (expected a replica: R0, R1, R2, R3)"),
   ])
-  func `informal wording is an error in a scenario file, with the line to write instead`(
+  func `a scenario file rejects informal wording and suggests the exact command`(
     line: String, ending: String
   ) {
     let error = #expect(throws: LanguageError.self) {
@@ -70,7 +70,8 @@ import Testing
     #expect(long.suggestions.isEmpty)
     #expect(
       try rejection(of: "export \"a.svg", in: world).suggestions.first == "export \"run.html\"")
-    // Each comma can be parsed in two ways, so this finishes only if matches are cached.
+    // Each comma can be parsed in two ways, so parsing this line would take exponential time
+    // without caching.
     let list = try rejection(of: "kill " + String(repeating: "0 , ", count: 38) + "x", in: world)
     #expect(list.suggestions == ["crash R1"])
   }
@@ -100,8 +101,8 @@ import Testing
   }
 }
 
-@Suite struct `The prompt's tables of phrasings and command guides` {
-  @Test func `phrasings refer only to slots, variables and guides that exist`() throws {
+@Suite struct `The prompt's tables of alternative wordings and command help` {
+  @Test func `wording patterns refer only to placeholders and help topics that exist`() throws {
     let context = PromptContext(try cluster().world)
     #expect(Phrasing.all.map(\.topic).filter { CommandGuide(meaning: $0)?.name != $0 } == [])
     for form in Phrasing.all.flatMap(\.forms) + Phrase.all.values.joined() {
@@ -109,14 +110,15 @@ import Testing
       #expect(slots.filter { PatternSlot(rawValue: $0) == nil && Phrase.all[$0] == nil } == [])
       switch form.meaning {
       case .lines(let template), .settings(let template), .unclear(_, let template):
-        // This traps on a variable or a slot number that does not exist.
+        // `expand` traps if the template names a variable or a numbered placeholder that does not
+        // exist.
         let lines = context.expand(template, form.elements.filter(\.isCaptured).map { _ in ["x"] })
         #expect(!lines.contains { $0.contains("$") })
       }
     }
   }
 
-  @Test func `every command has a guide with a summary`() {
+  @Test func `every command has a help entry with a summary`() {
     let words =
       completions(for: "", in: CompletionContext()).map(\.text)
       + ScreenCommand.Word.allCases.map(\.rawValue) + ScreenCommand.Switch.allCases.map(\.rawValue)
@@ -125,7 +127,7 @@ import Testing
   }
 
   @Test(arguments: ["n=4", "n=7"])
-  func `the first example in each command guide runs`(settings: String) throws {
+  func `the first example in each command's help entry runs`(settings: String) throws {
     let setUps = [
       "restart": ["crash R2"], "honest": ["silence R2"], "release": ["hold #1"],
       "corrupt": ["run 1s"],

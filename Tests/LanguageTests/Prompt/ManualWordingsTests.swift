@@ -2,7 +2,7 @@ import Foundation
 import Simulation
 import Testing
 
-@Suite struct `The manual's table of other wordings` {
+@Suite struct `The manual's table of alternative command wordings` {
   @Test func `each alternative wording in the manual gives the command listed for it`() throws {
     var root = URL(fileURLWithPath: #filePath)
     for _ in 0..<4 { root.deleteLastPathComponent() }

@@ -15,7 +15,8 @@ func cluster(_ settings: String = "seed=1", after commands: [String] = []) throw
   return history
 }
 
-/// Returns the canonical commands that the prompt derives from a line, separated by semicolons.
+/// Translates a line as the prompt does, and returns the resulting commands in standard syntax,
+/// separated by semicolons.
 func canonical(_ line: String, in world: World) throws(LanguageError) -> String {
   do throws(LanguageError) {
     return try PromptCommand(parsing: line, in: Vocabulary(world.configuration)).text
@@ -25,7 +26,7 @@ func canonical(_ line: String, in world: World) throws(LanguageError) -> String 
   }
 }
 
-/// The error for a line that must not be accepted.
+/// Returns the error that the prompt gives for a line, and fails the test if the line is accepted.
 func rejection(of line: String, in world: World) throws -> LanguageError {
   try #require(throws: LanguageError.self, "\(line)") { try canonical(line, in: world) }
 }

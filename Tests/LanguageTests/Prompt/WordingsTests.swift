@@ -149,7 +149,7 @@ import Testing
   @Test(arguments: [
     "Kill", "primary", "the", "a", "to", "0", "R0", "$primary", "a;b", "now", "500-ms", "你好，世界",
   ])
-  func `translating a wording leaves a request's key and value unchanged`(word: String) throws {
+  func `translating an informal "put" command leaves its key and value unchanged`(word: String) throws {
     let world = try cluster().world
     let expected = Scenario.Statement.command(.request(ClientID(0), .put(key: word, value: word)))
     #expect(try Scenario.Statement(typed: "put \(word) \(word)", in: world) == expected)
@@ -181,7 +181,7 @@ import Testing
     #expect(try canonical("crash leader", in: after) == "crash R1")
   }
 
-  @Test func `in a submission, a wording must translate to exactly one scenario statement`() throws
+  @Test func `each line of a student's submission must translate to exactly one statement`() throws
   {
     let world = try cluster().world
     #expect(

@@ -4,7 +4,7 @@ import Scenarios
 import Simulation
 import Testing
 
-@Suite struct `Scenarios with disabled rules and their control runs` {
+@Suite struct `Running a scenario with and without its disabled rules` {
   /// A scenario in which the client never rebroadcasts its request, so a silent primary goes
   /// undetected.
   private let source = """
@@ -19,7 +19,7 @@ import Testing
     rule exactly-once on
     """
 
-  @Test func `a control run plays the same scenario with all rules enabled`() throws {
+  @Test func `a scenario that disables rules can be replayed with all rules enabled`() throws {
     let scenario = try Scenario(parsing: source)
     #expect(try Scenario(parsing: scenario.text).statements == scenario.statements)
     #expect(scenario.configuration.settings.rulesOff == [.rebroadcast])
@@ -33,7 +33,7 @@ import Testing
     #expect(control.history.world.rulesOff.isEmpty)
   }
 
-  @Test func `n=3 requires the cluster-size rule to be disabled, before or after it in the line`()
+  @Test func `n=3 is accepted only if the same line disables the cluster-size rule`()
     throws
   {
     for text in ["n=3 without=cluster-size,quorum", "without=quorum,cluster-size n=3"] {
@@ -48,7 +48,7 @@ import Testing
     }
   }
 
-  @Test func `the primaries, idle and without settings survive printing and reparsing`() throws {
+  @Test func `the settings primaries=, idle= and without= survive printing and reparsing`() throws {
     let text = "primaries=random idle=3s seed=9 without=join,back-off"
     let configuration = try Configuration(parsing: text, base: Configuration())
     #expect(configuration.settings.primaries == .permuted(seed: 9))

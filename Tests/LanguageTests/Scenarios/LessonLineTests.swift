@@ -86,7 +86,8 @@ import Testing
     arguments: [
       ("ask \"x\"\nanswer R1 lacks PREPARE 1\nreveal", nil),
       ("ask \"x\"\nchoice \"1\"\nchoice \"2\"\nanswer R1 lacks PREPARE 1\nreveal", nil),
-      // The choice marked as right is wrong, because R1's own PREPARE counts too.
+      // The lesson wrongly marks "2" as correct: R1's own PREPARE counts, so R1 needs only one
+      // more.
       (
         "ask \"x\"\nchoice \"2\" right\nanswer R1 lacks PREPARE 1\nreveal",
         "7: the scenario marks 2 as correct, but the simulation gives 1"
@@ -107,7 +108,7 @@ import Testing
       ),
       ("task \"x\"\ngoal R0 crashed\nsolution restart R0", "the solution fails at"),
     ] as [(String, String?)])
-  func `playing a lesson reports wrong answers, pointers and solutions`(
+  func `playing a lesson reports statements that do not match the simulation`(
     text: String, problem: String?
   ) throws {
     let failures = try failures(text)
@@ -146,7 +147,7 @@ import Testing
     return (Attempt(try #require(scenario.exercise).assignment, from: history), history)
   }
 
-  @Test func `going back in time removes the later commands and points from an attempt`() throws {
+  @Test func `rewinding an exercise takes back the later commands and the points they earned`() throws {
     var (attempt, history) = try begin("goal R1 crashed\ngoal R2 crashed\nlimit 2 commands")
     for command in [Command.crash(ReplicaID(1)), .crash(ReplicaID(2))] {
       try history.perform(command)
@@ -164,7 +165,7 @@ import Testing
     #expect(attempt.breach != nil && attempt.points == 1)
   }
 
-  @Test func `an attempt never counts the set-up commands, even after going back`() throws {
+  @Test func `an exercise's set-up commands never count as the student's, even after rewinding`() throws {
     let scenario = try Scenario(
       parsing:
         "world n=4 seed=1\ncrash R3\ntask \"x\"\ngoal R1 crashed\nallow crash\nlimit 1 command")
@@ -181,7 +182,7 @@ import Testing
     }
   }
 
-  @Test func `an attempt earns no points by only waiting`() throws {
+  @Test func `a student earns no points in an exercise by only waiting`() throws {
     var (attempt, history) = try begin("keep not violated\ngoal R1 crashed")
     attempt.wait(in: &history)
     #expect(attempt.points == 0 && !attempt.isSolved)

@@ -6,16 +6,20 @@ import Testing
 @testable import Language
 @testable import Scenarios
 
-/// A changed engine is simulated by saving a run under settings other than those it was made with.
-@Suite struct `A session replayed by a changed engine` {
+/// Tests loading a session after the simulator's behaviour has changed.
+///
+/// The tests imitate such a change by saving a run with different settings from those that produced
+/// it.
+@Suite struct `Replaying a session after the simulator has changed` {
   private func play(_ scenario: String) throws -> History {
     var player = ScenarioPlayer(try Scenario(parsing: scenario))
     try player.play()
     return player.history
   }
 
-  /// Returns a session file with valid checksums that claims engine revision 0 and the given
-  /// settings.
+  /// Returns the text of a session file for `history`, with valid checksums.
+  ///
+  /// Its header names the given settings and an outdated simulator version (engine revision 0).
   private func file(_ history: History, settings: String) throws -> String {
     let scenario = try Scenario(parsing: "world \(settings)\nstop\n")
     var checksum = TextChecksum()
@@ -53,19 +57,20 @@ import Testing
       "world without=reconnect\ncut R1<>R2\nheal\nrun 1s\ncrash R1\nnote \"down\"\nrestart R1\ngoto 4\ncrash R2\n"
     )
     let loaded = try SessionReader.read(file(history, settings: ""))
-    // Two STATUS messages now arrive during the wait.
+    // In the replay, two extra STATUS messages arrive during `run 1s`, so the later steps shift by
+    // two.
     #expect(loaded.history.branches.map(\.fork) == [0, 6] && loaded.history.note(at: 6) == "down")
     #expect(loaded.report.differences.map(\.steps) == [2...2] && loaded.report.skipped.isEmpty)
   }
 
-  @Test func `a replay reports nothing if only internal state differs, not the events`() throws {
+  @Test func `a replay reports no difference as long as the events are the same`() throws {
     let history = try play("request alice get x\nrun 1s\n")
     let loaded = try SessionReader.read(file(history, settings: "L=20"))
     #expect(loaded.history.world.stateHash != history.world.stateHash && loaded.report.lines == [])
   }
 
   @Test(arguments: 0..<4)
-  func `a diverging replay keeps every command, branch and note`(part: Int) throws {
+  func `a replay that differs from the saved run keeps every command, branch and note`(part: Int) throws {
     func commands(_ history: History) -> [[Command]] {
       history.branches.enumerated().map { index, branch in
         history.recordedActions(of: index, after: branch.fork, upTo: branch.end).compactMap {
@@ -106,7 +111,7 @@ import Testing
     #expect(differing > 5 || Seeds.fromEnvironment != nil)
   }
 
-  @Test func `an edited session file is distinguished from a changed engine`() throws {
+  @Test func `the replay report distinguishes an edited file from a changed simulator`() throws {
     let history = try play("request alice get x\nstep 5\nnote \"calm\"\n")
     let text = SessionWriter.file(Scenario(lines: []), history, program: "0.1")
     func report(_ text: String) throws -> [String] { try SessionReader.read(text).report.lines }

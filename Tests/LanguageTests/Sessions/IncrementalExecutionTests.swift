@@ -4,10 +4,11 @@ import SeedSupport
 import Simulation
 import Testing
 
-/// Long operations run in slices, which must give the same results as running them all at once.
-@Suite struct `Running operations in slices` {
+/// A long operation runs a few steps at a time (in slices), which must give the same result as
+/// running it all at once.
+@Suite struct `Running long operations a few steps at a time` {
   @Test(arguments: 0..<4)
-  func `sliced and unsliced operations give the same history and output`(part: Int) throws {
+  func `an operation gives the same history and output run in slices or all at once`(part: Int) throws {
     var sliceCount = 0
     for seed in Seeds.part(part, of: 4, outOf: 16) {
       var (unsliced, sliced) = (
@@ -124,6 +125,7 @@ import Testing
 /// Runs an operation in slices of random length, and decides at random when to interrupt it.
 struct RandomSlicer {
   private var generator: SyntaxGenerator
+  /// An operation is interrupted after about one in this many slices, or never if `nil`.
   private let stopOdds: Int?
   private(set) var count = 0
   private(set) var stops = 0
