@@ -7,7 +7,8 @@ internal import Simulation
 /// replica.
 struct WhyWindow: Window {
   private(set) var cell: WhyCell
-  /// The cached explanation, so that it is computed once per question rather than once per frame.
+  /// The cached explanation, recomputed only when the branch, step, replica or selected cell
+  /// changes.
   private var cache: (question: Question, answer: WhyAnswer)?
   let isAboutReplica: Bool = true
   let isAboutStep: Bool = true
@@ -70,7 +71,8 @@ struct WhyWindow: Window {
   }
 }
 
-/// The cell of the phase grid that the Why window explains.
+/// A sequence number and a protocol phase, which together identify the grid cell that the Why
+/// window explains.
 struct WhyCell: Hashable, Sendable {
   var sequence: SequenceNumber
   var milestone: Milestone
@@ -82,8 +84,8 @@ struct WhyCell: Hashable, Sendable {
     self.milestone = milestone
   }
 
-  /// Selects the first unreached phase of the lowest sequence number that the replica has not
-  /// executed.
+  /// Creates the cell for the replica's next sequence number to execute, at the first phase that it
+  /// has not reached.
   init(for replica: ReplicaID, in world: World) {
     let next = world.lastExecuted(of: replica).number + 1
     self.init(

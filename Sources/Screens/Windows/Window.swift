@@ -1,6 +1,7 @@
 internal import Cells
 
-/// A window over the tab: its state, its keys and its drawing.
+/// A pop-up window over the current tab, which keeps its own state, handles key presses and draws
+/// itself.
 protocol Window: Sendable {
   /// Whether the window describes the selected replica, so that the keys for selecting a replica
   /// still work.
@@ -8,15 +9,17 @@ protocol Window: Sendable {
   /// Whether the window describes the current step, so that the keys for moving through the history
   /// still work.
   var isAboutStep: Bool { get }
-  /// Whether the window receives raw keys, rather than keys translated from the user's bindings to
-  /// the default ones.
+  /// Whether the window receives key presses unchanged.
+  ///
+  /// Otherwise a key that the user has rebound arrives as the default key for its action.
   var receivesRawKeys: Bool { get }
   /// The text typed to search the window's list; nil if letters act as shortcuts.
   var search: TypedFilter? { get }
-  /// Applies the search text that results from `key`; returns false if the window uses that key for
-  /// something else.
+  /// Sets the search text after the user has typed `key`; returns false if the window uses that key
+  /// for something else.
   mutating func setSearch(_ filter: TypedFilter, after key: Key) -> Bool
-  /// Returns the history scans that the window needs.
+  /// Returns the history scans, such as the list of violations, that must be kept up to date while
+  /// the window is open.
   func lookups(in scene: Scene) -> [Lookup]
 
   func draw(_ buffer: inout CellBuffer, _ region: Region, _ scene: Scene)
@@ -43,8 +46,9 @@ extension Window {
 
   /// Returns whether an action may run while the window is open.
   ///
-  /// The covered tab must not change unseen, so only actions on the program, on another window, or
-  /// on the replica and step that the window shows are allowed.
+  /// Actions that would change the tab hidden behind the window are not allowed. Global actions
+  /// such as quitting are, and so are opening another window and changing the replica or step that
+  /// this window describes.
   func allows(_ action: Action) -> Bool {
     switch action {
     case .close, .quit, .help, .legend, .palette, .theme, .glyphs, .redraw, .mouse, .screenshot:

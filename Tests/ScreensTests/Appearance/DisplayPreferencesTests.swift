@@ -83,7 +83,7 @@ import Testing
     }
   }
 
-  @Test func `an action that loses its key can be rebound on an earlier or later line`() {
+  @Test func `an action whose key is reassigned can get a new key anywhere in the settings file`() {
     #expect(DisplayPreferences(parsing: "key k up\nkey K state").parseErrors.isEmpty)
     #expect(DisplayPreferences(parsing: "key K state\nkey k up").parseErrors.isEmpty)
   }

@@ -15,7 +15,8 @@ import Testing
     for (roleName, role) in Role.named {
       let attributes: TextAttributes = theme.attributes(for: Style(role), depth: .sixteen)
       guard case .index(let index) = attributes.foreground else { continue }
-      // xterm draws bold text in the bright variant of its colour, and any role may be drawn bold.
+      // xterm draws bold text in the bright variant of its colour. Any text may be bold, so check
+      // that variant too.
       let effectiveIndex: UInt8 = attributes.emphasis.contains(.bold) ? index + 8 : index
       #expect(
         contrast(effectiveIndex) >= 4.5, "\(name): \(roleName) has \(contrast(effectiveIndex))")

@@ -53,8 +53,8 @@ import Testing
     }
   }
 
-  // Only Unicode is checked: ASCII has too few characters, so there a symbol's position also
-  // conveys its meaning.
+  // Only the Unicode symbols are checked. ASCII mode has too few characters, so it reuses some for
+  // different meanings.
   @Test
   func `no symbol has two meanings within one section of the legend`() throws {
     for chapter in LegendDrawing(scene: try ScreenDriver().scene).legend

@@ -76,7 +76,7 @@ import Testing
   }
 
   @Test
-  func `colour distance matches CIEDE2000 data and shrinks for red-green blindness`() {
+  func `the colour-distance formula matches the CIEDE2000 reference data`() {
     // From the test data of Sharma, Wu and Dalal for CIEDE2000.
     let pairs: [(Lab, Lab, Double)] = [
       (Lab(50, 2.6772, -79.7751), Lab(50, 0, -82.7485), 2.0425),
@@ -103,7 +103,8 @@ import Testing
     for theme in Themes.all {
       for (roleName, role) in Role.named {
         let attributes = theme.attributes(for: Style(role), depth: .sixteen)
-        // Keep the user's background, and avoid colours above 7, which some terminals lack.
+        // A theme must keep the terminal's background, and must avoid colours above 7, which some
+        // terminals lack.
         #expect(attributes.background == .standard, "\(theme.name): \(roleName)")
         if case .index(let index) = attributes.foreground {
           #expect(index < 8, "\(theme.name): \(roleName)")

@@ -5,7 +5,7 @@ import Simulation
 import Testing
 
 @Suite struct `The command palette` {
-  @Test func `the command palette lists key actions and runs the selected one`() throws {
+  @Test func `the command palette lists keyboard actions and runs the selected one`() throws {
     var driver = try ScreenDriver()
     let step = driver.model.history.step
     driver.type(":exactly")
@@ -30,7 +30,7 @@ import Testing
     #expect(driver.shows("R2 ✗ CRASHED"))
   }
 
-  @Test func `the command palette lists every key action of the Cluster tab`() throws {
+  @Test func `the command palette lists every keyboard action of the Cluster tab`() throws {
     var driver = try ScreenDriver()
     driver.type(":")
     let otherTabGroups = Tab.allCases.filter { $0 != .cluster }.map(KeyBinding.Group.tab)
@@ -45,7 +45,8 @@ import Testing
           "\(entry.hint) at \(columns)x\(rows)")
       }
     }
-    // Scenario commands are listed after the key actions; the right arrow jumps straight to them.
+    // The palette lists simulation commands after the keyboard actions; the right arrow jumps to
+    // the first command.
     driver.press(.down, .tab)
     #expect(driver.shows(": step "))
     driver.press(.escape)

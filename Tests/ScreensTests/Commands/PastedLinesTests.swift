@@ -26,7 +26,7 @@ import Testing
     #expect(driver.text.containsWords("ran 4 pasted lines"))
   }
 
-  @Test func `an overlong paste is rejected, but chat formatting in a paste is accepted`() throws {
+  @Test func `an overlong paste is rejected, but one wrapped in a Markdown code fence runs`() throws {
     var (driver, typingDriver) = (try driver(inSlices: false), try driver(inSlices: false))
     driver.type(":")
     _ = driver.model.update(.paste(String(repeating: "step\n", count: Input.maxPasteBytes / 5)))
@@ -40,8 +40,8 @@ import Testing
         && driver.text.containsWords("ran 2 pasted lines"))
   }
 
-  /// The argument is the length of a work slice in milliseconds; nil runs the paste without
-  /// slicing.
+  /// The argument is how many milliseconds the pasted commands may run at a time; nil runs them all
+  /// at once.
   @Test(arguments: [nil, 1, 2, 3, 5, 70])
   func `a paste stops at a failing line, keeps it for editing and skips the rest`(
     sliceMilliseconds: Int?
@@ -84,7 +84,7 @@ import Testing
         && driver.text.containsWords("bytes long, but the limit is"))
   }
 
-  @Test func `pasted lines continue after a save and stop at quit`() throws {
+  @Test func `a pasted script continues after a save command and stops at a quit command`() throws {
     var driver = try driver(inSlices: true)
     driver.type(":")
     _ = driver.model.update(.paste("step\nsave \"a.pbft\"\ncrash R0\nquit\ncrash R1\n"))

@@ -9,7 +9,7 @@ import Testing
 
 @testable import Screens
 
-@Suite struct `The search and needed commands` {
+@Suite struct `Searching for attacks and for the faults that an outcome needs` {
   private func branchNames(_ driver: ScreenDriver) -> [String] {
     driver.model.history.branches.map(\.name)
   }
@@ -38,7 +38,7 @@ import Testing
     #expect(notes.count > 2 && notes.joined(separator: " ") == sentences.joined(separator: " "))
   }
 
-  @Test func `a search from an earlier step keeps later steps; repeating it adds no branch`() throws
+  @Test func `an attack search from an earlier step adds one branch, even when repeated`() throws
   {
     var driver = try ScreenDriver("without=committed", "run 100ms", "crash R3", "run 2s")
     let end = driver.model.history.end
@@ -68,7 +68,7 @@ import Testing
     #expect(loaded.world.holds(.violated(.agreement)) && loaded.note(at: loaded.step) != nil)
   }
 
-  @Test func `a search that finds no attack reports how many plans it tried`() throws {
+  @Test func `a search that finds no attack reports how many attack plans it tried`() throws {
     var driver = try ScreenDriver("")
     driver.command("search --plans 300")
     #expect(driver.model.notice?.text.hasPrefix("none among 300 plans") == true)
@@ -117,7 +117,7 @@ import Testing
     ("search view 2 --depth 3", "expected an option"), ("search --moves", "a number after --moves"),
     ("needed view 1", "does not become true on this branch"),
   ])
-  func `an invalid search or needed command shows an error and starts no work`(
+  func `an invalid 'search' or 'needed' command shows an error and starts no work`(
     line: String, sentence: String
   ) throws {
     var driver = try ScreenDriver("")
@@ -145,7 +145,7 @@ import Testing
         && PromptCommand(parsing: canonical, in: Vocabulary()) == command)
   }
 
-  @Test func `the needed command forks a branch at the first unnecessary fault`() throws {
+  @Test func `the 'needed' command creates a branch without the unnecessary faults`() throws {
     var driver = try ScreenDriver(
       "", "run 10ms", "run 10ms", "crash R0", "run 1s", "delay R1>R2 5ms", "run 5s")
     driver.command("needed view 1")
@@ -164,7 +164,7 @@ import Testing
     #expect(driver.text.containsWords("needs the only fault") && branchNames(driver).count == 2)
   }
 
-  @Test func `the needed command only rewinds if unnecessary faults came after the goal`() throws {
+  @Test func `the 'needed' command adds no branch if the unnecessary faults come after the goal`() throws {
     var driver = try ScreenDriver("", "crash R3", "run 1s", "crash R2")
     driver.command("needed R3 crashed")
     #expect(
@@ -195,7 +195,7 @@ import Testing
     }
   }
 
-  @Test func `the attack lesson replays the same attack that the F key's search finds`() throws {
+  @Test func `the lesson on finding an attack shows the same attack that the search finds`() throws {
     let scenario = try Scenario(parsing: Checkout.text(of: "demos/38-find-the-attack.pbft"))
     var driver = try ScreenDriver(lesson: Lesson(scenario))
     for _ in 0..<10 where driver.model.lesson?.attempt == nil { driver.press(.character(" ")) }

@@ -30,7 +30,7 @@ import Testing
   }
 
   @Test(arguments: [("status", "`where`"), ("view change", "`force view change`")])
-  func `an ambiguous word at the prompt also suggests its other command`(
+  func `typing an ambiguous command also suggests its other meaning`(
     line: String, alternative: String
   ) throws {
     var driver = try ScreenDriver()
@@ -45,7 +45,7 @@ import Testing
     #expect(driver.shows("running"))
   }
 
-  @Test func `plain mode echoes the canonical form of an alternative wording`() throws {
+  @Test func `in --plain mode, a command synonym is echoed in its standard form`() throws {
     var conversation = `Plain mode`.Conversation(try ScreenDriver())
     for (line, echo) in [
       ("kill primary", "crash R0"), ("state 1", "state R1"), ("tab 2", "show network"),
@@ -127,7 +127,7 @@ import Testing
     ("save lecture", .save("lecture.pbft")),
     ("lesson 6", .open("6")), ("screenshot", .screenshot),
   ])
-  func `quit, save, lesson and screenshot commands return the matching effect`(
+  func `the quit, save, lesson and screenshot commands each request their side effect`(
     line: String, effect: UpdateEffect
   ) throws {
     var driver = try ScreenDriver()
@@ -135,7 +135,7 @@ import Testing
     #expect(driver.press(.enter) == effect)
   }
 
-  @Test(arguments: [true, false]) func `the wq command quits only if the session is autosaved`(
+  @Test(arguments: [true, false]) func `the Vim-style ':wq' command quits only if the session is autosaved`(
     isAutosaved: Bool
   ) throws {
     var driver = try ScreenDriver()
@@ -185,7 +185,7 @@ import Testing
     ("undo", "syntax: back [COUNT]"), ("theme", "example: theme light"), ("scrub", "key: >"),
     ("commands", "Network: delay, jitter"), ("crsh", "try `help crash`"),
   ])
-  func `the help command covers commands, synonyms, key actions and typos`(
+  func `the help command explains commands, synonyms and shortcuts, and corrects typos`(
     topic: String, text: String
   ) throws {
     var driver = try ScreenDriver()

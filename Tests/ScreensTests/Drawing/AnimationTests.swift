@@ -77,7 +77,7 @@ import Testing
     #expect(distinctFrames.count > 25)
   }
 
-  @Test func `an animated message never moves backwards or past the next event`() throws {
+  @Test func `animated time never runs backwards or past the next event`() throws {
     var driver = try runningDriver()
     var lastElapsedByID: [Int: Int] = [:]
     for _ in 0..<40 {
@@ -106,7 +106,7 @@ import Testing
     #expect(times[0] > 0 && abs(times[0] - times[1]) < 0.01)
   }
 
-  @Test func `pausing freezes animated messages in place and stops the ticks`() throws {
+  @Test func `pausing freezes animated messages in place and stops the animation timer`() throws {
     var driver = try ScreenDriver("", "step 1")
     driver.model.preferences.hasMotion = true
     driver.type("N ")
@@ -121,7 +121,7 @@ import Testing
       moving != start && driver.lines(of: "page") == moving && driver.model.tickInterval == nil)
   }
 
-  @Test func `a manual step animates briefly and never delays the next key`() throws {
+  @Test func `the animation after a manual step is brief and never delays the next key press`() throws {
     var (driver, unanimated) = (try ScreenDriver("", "step 1"), try ScreenDriver("", "step 1"))
     driver.model.preferences.hasMotion = true
     for key in [Key.character("N"), .right, .right, .right, .left] {
@@ -136,7 +136,7 @@ import Testing
     #expect(driver.text == unanimated.text)
   }
 
-  @Test func `timer bars shrink steadily while playback passes an idle period`() throws {
+  @Test func `timer bars shrink steadily during playback while the cluster is idle`() throws {
     var driver = try ScreenDriver("", "crash R0", "run 1200ms")
     driver.model.preferences.hasMotion = true
     driver.type(" ")

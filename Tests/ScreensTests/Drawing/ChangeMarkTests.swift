@@ -5,7 +5,7 @@ import Simulation
 import Testing
 
 @Suite struct `Highlighting the changes of the last step` {
-  @Test func `a received vote is highlighted only by its coloured log line`() throws {
+  @Test func `receiving a vote highlights the recipient's new log line and nothing else`() throws {
     let screen = try GoldenState.request.driver().render(80, 24)
     #expect(screen.panes(4).map(screen.newLogLines) == [["← PREPARE A R1"], [], [], []])
     #expect(screen.marks.isEmpty)
@@ -52,7 +52,7 @@ import Testing
   }
 
   @Test
-  func `holding a message highlights its held status, and releasing it clears that`() throws {
+  func `a message's 'held' label is highlighted when it is held back, but not after release`() throws {
     var driver = try ScreenDriver()
     driver.press(.step)
     driver.type("#")
@@ -72,7 +72,7 @@ import Testing
     driver.press(.character("L"))
     let screen = driver.render(100, 28)
     let marks = screen.marks.map(\.text)
-    // In the last step, R0 received a surplus vote and sent nothing.
+    // In the last step, R0 received a vote that it no longer needed, and sent nothing.
     #expect(marks == ["≡"])
     // R1 receives a PREPARE and sends its COMMIT, which highlights one row for each message.
     while !driver.shows("R1 receives PREPARE for A from R2") { driver.press(.stepBack) }

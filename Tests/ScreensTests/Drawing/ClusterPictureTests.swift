@@ -173,7 +173,7 @@ import Testing
     }
   }
 
-  @Test func `the last event and the waiting line are shown at every screen size`() throws {
+  @Test func `every screen size shows the last event and what the cluster is waiting for`() throws {
     let driver = try GoldenState.changed.driver()
     for columns in stride(from: 60, through: 160, by: 5) {
       for rows in 18...50 {

@@ -47,8 +47,8 @@ import Testing
         var rowsInReverse = 0
         for y in 2..<rows - 2 {
           let reversed = (0..<columns).filter { screen[$0, y].style.emphasis.contains(.reverse) }
-          // Require five reversed cells in a row, to skip the shorter request badges, which are
-          // reversed too.
+          // Require five adjacent cells in reverse video. This skips the letters that label
+          // requests, which are in reverse video too but shorter.
           guard let first = reversed.first(where: { ($0..<$0 + 5).allSatisfy(reversed.contains) })
           else { continue }
           rowsInReverse += 1
@@ -61,7 +61,7 @@ import Testing
   }
 
   @Test(arguments: windowOpeningKeys.indices)
-  func `keys do not change the tab or simulation behind an open window`(_ index: Int) throws {
+  func `key presses do not change the tab or simulation behind an open window`(_ index: Int) throws {
     var start = try ScreenDriver()
     for line in ["step 9", "crash R3", "step 3", "back 6", "crash R2", "step 3"] {
       start.command(line)

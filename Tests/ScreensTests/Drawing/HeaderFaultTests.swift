@@ -13,7 +13,7 @@ import Testing
     ("protocol=vr", "c 1 c", "no progress", "safe, but no progress"),
     ("protocol=paxos", "c 1 c", "no progress", "safe, but no progress"),
   ])
-  func `the header warns of lost progress for crashes and lost safety for Byzantine faults`(
+  func `with more than f faults, the header says whether progress or safety is at risk`(
     _ settings: String, _ keys: String, _ warning: String, _ phrase: String
   ) throws {
     var driver = try ScreenDriver(settings)
@@ -24,7 +24,7 @@ import Testing
     )
   }
 
-  @Test func `the header shows no guarantee while a protocol rule is disabled`() throws {
+  @Test func `the header says 'no guarantee' while a protocol rule is disabled`() throws {
     try ScreenDriver("", "rule quorum off", "crash R0", "crash R1").expect("no guarantee")
   }
 

@@ -22,7 +22,8 @@ struct
     return driver
   }
 
-  /// Returns all trace events of the given subject, collected from the history in a single pass.
+  /// Returns all trace events of one category, such as view changes, collected from the history in
+  /// a single pass.
   private func allEvents(_ subject: EventArchive.Subject, _ history: History) -> [TraceEvent] {
     var archive = EventArchive(of: subject)
     archive.follow(history)
@@ -31,7 +32,7 @@ struct
 
   @Test(arguments: ["Q", "V"] as [Character])
   func
-    `a long history is searched in slices, with progress shown and keys still working`(
+    `scanning a long history shows progress and does not block key presses`(
       _ letter: Character
     ) throws
   {
@@ -63,7 +64,7 @@ struct
   }
 
   @Test
-  func `cached lookups match fresh ones after going back in time and branching`()
+  func `cached history scans match fresh ones after going back in time and branching`()
     throws
   {
     var driver = try driver()

@@ -11,7 +11,8 @@ import Testing
 @Suite struct `Large screens` {
   static let sizes = [Size(columns: 160, rows: 45), Size(columns: 300, rows: 100)]
 
-  /// Simulation states that each give at least one tab something to show.
+  /// The simulation states to test, chosen so that each has interesting content on at least one
+  /// tab.
   enum Fixture: String, CaseIterable {
     case start, request, duringViewChange, afterViewChange, equivocation, rejectedVotes, leftView,
       sevenReplicas, thirteenReplicas, thirteenReplicasEarlier
@@ -50,7 +51,7 @@ import Testing
   }
 
   @Test(arguments: Fixture.allCases)
-  func `every tab has a valid layout, omits nothing and uses only symbols in the legend`(
+  func `every tab is drawn completely and with a valid layout on large screens`(
     _ fixture: Fixture
   ) throws {
     let start = try fixture.driver()
@@ -91,7 +92,7 @@ import Testing
   /// Returns the rows that are truncated with an ellipsis although free space follows.
   private func needlesslyTruncatedRows(_ screen: CellBuffer) -> [String] {
     let ellipsisAndSpaces = "…" + String(repeating: " ", count: 9)
-    // The search for one character is faster, and rules out most rows.
+    // Check for the ellipsis alone first, which is faster and rules out most rows.
     return screen.lines(of: screen.region).filter {
       $0.contains("…") && $0.contains(ellipsisAndSpaces)
     }
@@ -120,7 +121,8 @@ import Testing
       return hidden.count <= max(Rule.allCases.count - (size.rows - 22), 0) ? [] : hidden
     case .timeline: return absent(model.history.branches.map(\.name))
     case .start:
-      // Above a lesson's text, 45 rows have room for the settings but not for the row after them.
+      // On a 45-row screen with a lesson open, the settings fit but the "Start the new cluster" row
+      // below them does not.
       let last = size.rows > 45 || model.lesson == nil ? "Start the new cluster" : "digest-replies"
       return absent(model.library.demos.map(\.name) + [last, "latency", "seed"])
     default: return []

@@ -45,7 +45,7 @@ import Testing
 
   @Test(arguments: [4, 7, 13])
   func
-    `the header, cards and lanes show a link fault or timeout exactly while it applies`(
+    `a link fault or custom timeout is shown on screen exactly while it applies`(
       _ count: Int
     ) throws
   {
@@ -145,7 +145,7 @@ import Testing
   }
 
   @Test(arguments: [4, 7, 13])
-  func `keys alone partition and heal the cluster, whichever replica has the focus`(
+  func `the fault menu can partition and heal the cluster, whichever replica is selected`(
     _ count: Int
   ) throws {
     var splits: Set<String> = []
@@ -171,7 +171,7 @@ import Testing
         #expect(driver.model.world.linkFaults.isEmpty)
       }
     }
-    // Every split of four replicas into two pairs can be reached.
+    // The menu must be able to produce all three ways of splitting four replicas into two pairs.
     guard count == 4 else { return }
     for pair in ["R0 R1", "R0 R2", "R0 R3"] {
       #expect(splits.contains { $0.contains(pair) }, "\(pair): \(splits)")

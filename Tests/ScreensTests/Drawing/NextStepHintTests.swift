@@ -8,8 +8,8 @@ import Testing
 @Suite struct `The hint to send a request` {
   @Test(arguments: [Size(columns: 80, rows: 24), Size(columns: 200, rows: 50)])
   func `an idle screen shows the hint to send a request exactly once`(_ size: Size) throws {
-    // The cluster is idle before the first request and after the last event. Both screens are
-    // checked again after a rejected step.
+    // The cluster is idle before the first request and after the last event. Check each screen
+    // twice: before and after an attempt to step forward.
     for var driver in [try ScreenDriver(request: false), try ScreenDriver("", "run 5s")] {
       driver.resize(size.columns, size.rows)
       for _ in 0..<2 {

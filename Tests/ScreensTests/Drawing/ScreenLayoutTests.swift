@@ -62,8 +62,8 @@ import Testing
     }
     let tabIndex = Tab.allCases.firstIndex(of: tab) ?? 0
     for columns in 1...120 {
-      // Each tab takes every fifth height, offset by width and tab, so that all tabs together cover
-      // every size.
+      // Each tab is tested at only every fifth height. The heights differ between tabs, so that
+      // together they cover every size.
       for rows in 1...50 where (columns + 2 * rows + tabIndex) % 5 == 0 {
         let round = (columns + rows) % models.count
         let (model, size) = (models[round], Size(columns: columns, rows: rows))
@@ -105,8 +105,8 @@ struct SeededRandom {
   mutating func pick<Value>(_ values: [Value]) -> Value { values[below(values.count)] }
 }
 
-/// Builds drivers whose simulations have had random faults, crashes, view changes and several
-/// clients.
+/// Builds test drivers whose simulations have run random commands, such as faults, crashes and
+/// client requests.
 enum RandomScreens {
   /// The key sequences that open overlay windows; the empty one opens none.
   static let windowKeys: [[Key]] = [
