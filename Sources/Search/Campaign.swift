@@ -4,17 +4,17 @@ package import PBFT
 /// results.
 package struct Campaign: SearchTotals {
   package let rulesOff: RuleSet
-  /// Whether the walks repeatedly reconfigure the cluster.
+  /// Whether the random runs repeatedly reconfigure the cluster.
   package let changesMembers: Bool
-  /// Whether optional features are combined, as `soak --mixed` does.
+  /// Whether the random runs combine optional protocol features, as `soak --mixed` does.
   package let isMixed: Bool
   /// The protocol that the replicas run.
   package let `protocol`: ReplicationProtocol
   package private(set) var statistics = WalkStatistics()
-  /// The failed walk with the lowest seed, if any walk failed.
+  /// The failed run with the lowest seed, if any run failed.
   package private(set) var failure: WalkOutcome?
 
-  /// Creates a campaign, without starting it, for clusters in which `rulesOff` are disabled.
+  /// Prepares a series of random runs on clusters in which the rules in `rulesOff` are disabled.
   package init(
     of protocol: ReplicationProtocol = .pbft, rulesOff: RuleSet = [],
     changingMembers: Bool = false, mixed: Bool = false
@@ -25,7 +25,7 @@ package struct Campaign: SearchTotals {
     isMixed = mixed
   }
 
-  /// Runs one walk with the given seed and the options of `campaign`.
+  /// Performs one random run with the given seed and the options of `campaign`.
   static func outcome(
     of seed: UInt64, like campaign: Campaign, until isOver: () -> Bool
   ) -> WalkOutcome {
@@ -39,15 +39,17 @@ package struct Campaign: SearchTotals {
         until: isOver)
   }
 
-  /// Runs walks in parallel until one fails, `count` seeds are used or `isOver` returns true.
+  /// Performs random runs in parallel until one fails, `count` seeds are used or `isOver` returns
+  /// true.
   ///
-  /// The walks and the failure, which has the lowest seed, are the same for any number of jobs.
+  /// The reported failure is the one with the lowest seed. The results do not depend on the number
+  /// of jobs.
   package mutating func search(
     from firstSeed: UInt64, count: Int = .max, shard: Shard = .wholeSearch, jobs: Int,
     until isOver: @escaping (Campaign) -> Bool = { _ in false }
   ) {
     let template: Campaign = self
-    // The seeds must not overflow.
+    // Limit the number of runs so that the last seed does not overflow.
     let total: Int = min(count - 1, Int(clamping: .max - firstSeed)) + 1
     run(shard.units(below: total), jobs: jobs, until: isOver) { unit, isCancelled in
       Self.outcome(of: firstSeed + UInt64(unit), like: template, until: isCancelled)

@@ -25,7 +25,7 @@ package struct CrashTolerantWalk: Sendable {
     self.randomSource = randomSource
   }
 
-  /// Runs a walk until it ends or `isOver` returns true, and returns the outcome.
+  /// Performs one random run until it ends or `isOver` returns true, and returns the outcome.
   package static func outcome(
     of seed: UInt64, in protocol: ReplicationProtocol, rulesOff: RuleSet = [],
     until isOver: () -> Bool = { false }
@@ -121,8 +121,9 @@ extension Trial {
       isAbandoned = world.step >= Self.maxSteps || isOver()
       if isAbandoned { return }
       attempt(.run(.seconds(1)))
-      // A lagging replica notices its gap at the next request. The last commit is announced without
-      // a further request, so the load can stop.
+      // Keep sending requests until no client is waiting, because a lagging replica notices missing
+      // entries only at the next request. The leader announces the last commit without a further
+      // request, so the load can then stop.
       if isLoadRunning, world.clients.allSatisfy({ $0.outstanding == nil }) {
         attempt(.load(every: nil))
         isLoadRunning = false

@@ -1,7 +1,8 @@
 internal import PBFT
 internal import Simulation
 
-/// Shortens a failing random walk by leaving out commands for as long as it fails in the same way.
+/// Shortens a failing random run by removing commands, provided that the run still fails in the
+/// same way.
 package struct Minimiser: Sendable {
   private let outcome: WalkOutcome
   private let maxReplays: Int
@@ -13,8 +14,8 @@ package struct Minimiser: Sendable {
     self.maxReplays = maxReplays
   }
 
-  /// Returns an outcome with fewer commands that violates the same invariant, or that also fails
-  /// liveness.
+  /// Returns a shorter run that fails like the original: it violates the same invariant, or fails
+  /// the liveness check.
   ///
   /// After `maxReplays` replays, or when `isOver` returns true, the result is the shortest run
   /// found so far.
@@ -46,7 +47,8 @@ package struct Minimiser: Sendable {
     return WalkOutcome(best, seed: outcome.seed)
   }
 
-  /// Returns the commands that minimisation may remove: those before the faults stopped.
+  /// Returns the commands that minimisation may remove: those of the fault-injection phase, which
+  /// precedes the recovery phase.
   private func removableCommands(of trial: Trial) -> [Command] {
     Array(trial.commands.prefix(trial.faultCommandCount ?? trial.commands.count))
   }

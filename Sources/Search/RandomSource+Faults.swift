@@ -4,15 +4,18 @@ package import Simulation
 extension RandomSource {
   /// The message kinds that a random fault may withhold or drop.
   ///
-  /// EPOCH is excluded, because adding it would change the runs that existing seeds produce.
+  /// The reconfiguration message EPOCH is excluded, because adding it would change the runs that
+  /// existing seeds produce.
   static let droppableKinds = Message.Kind.all(in: .pbft).filter { $0 != .epoch }
 
-  /// Returns a Byzantine fault of a random kind, with a random parameter and target.
+  /// Returns a Byzantine fault of a random kind, with a random parameter and a random filter on the
+  /// messages that it affects.
   package mutating func faultSpecification(in world: World) -> FaultSpecification {
     faultSpecification(element(of: FaultKind.all(under: world.settings)), in: world)
   }
 
-  /// Returns a Byzantine fault of the given kind, with a random parameter and target.
+  /// Returns a Byzantine fault of the given kind, with a random parameter and a random filter on
+  /// the messages that it affects.
   mutating func faultSpecification(_ kind: FaultKind, in world: World) -> FaultSpecification {
     let replicas = world.machines
     let optionalKinds: [Message.Kind] = Message.Kind.all(under: world.settings).filter(

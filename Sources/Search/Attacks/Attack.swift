@@ -1,12 +1,13 @@
 package import Simulation
 
-/// Commands that lead from the step at which a search began to one at which its goal holds.
+/// The result of an attack search: the commands that lead from the search's starting state to a
+/// state in which the goal condition holds.
 package struct Attack: Hashable, Sendable {
   package let goal: Condition
   package let steps: [Step]
   /// The number of faults and view changes that the attack needs.
   package let moveCount: Int
-  /// The number of the plan from which the attack was minimised, counted from 1.
+  /// The number of the search attempt (plan) that found this attack, counted from 1.
   package let planNumber: Int
 
   /// One command of an attack.

@@ -1,9 +1,10 @@
 package import Simulation
 
-/// Searches for faults that lead from a given step to a goal, and minimises what it finds.
+/// Searches for faults that make a goal condition true, and then shortens the attack that it finds.
 ///
-/// It can advance in small pieces, with ``proceed()``, or run on several processors. Both give the
-/// same result for the same seed and number of plans.
+/// Each attempt is a plan: a random schedule of faults and requests. The search can advance
+/// incrementally, with ``proceed()``, or run on several processors. Both give the same result for
+/// the same seed and number of plans.
 package struct AttackSearch: SearchTotals {
   /// The shortest attack so far; it is final once ``isOver`` is true.
   package private(set) var attack: Attack?
@@ -13,7 +14,7 @@ package struct AttackSearch: SearchTotals {
   private var finished: (plans: Int, steps: Int) = (0, 0)
   /// The batch of plans that ``proceed()`` is working through, if any.
   private var batch: PlanBatch?
-  /// The successful plans that are still to be minimised.
+  /// The attack plans that reached the goal and have yet to be shortened.
   private var successes: [(number: Int, plan: Plan)] = []
   private var minimiser: PlanMinimiser?
   private var isOutOfTime: Bool = false
@@ -36,14 +37,15 @@ package struct AttackSearch: SearchTotals {
 
   package var goal: Condition { space.goal }
   package var planCount: Int { finished.plans + (batch?.planCount ?? 0) }
-  /// How many events and commands the plans have simulated.
+  /// The number of events and commands simulated in all attack plans so far.
   package var stepCount: Int { finished.steps + (batch?.stepCount ?? 0) }
   package var isMinimising: Bool { minimiser != nil || !successes.isEmpty }
   package var isOver: Bool {
     !isMinimising && (attack != nil || finished.plans >= planLimit || isOutOfTime)
   }
 
-  /// Tries one plan, or one shorter form of a successful plan.
+  /// Runs the next attack plan or, once a plan has reached the goal, tests one shortened version of
+  /// it.
   package mutating func proceed() {
     guard !isOver else { return }
     guard !isMinimising else { return minimise() }
@@ -60,7 +62,7 @@ package struct AttackSearch: SearchTotals {
     (batch, isOutOfTime) = (nil, true)
   }
 
-  /// Runs a new search until it completes or `isOutOfTime` returns true.
+  /// Runs the search from its beginning until it completes or `isOutOfTime` returns true.
   package mutating func finish(
     shard: Shard = .wholeSearch, jobs: Int = 1,
     until isOutOfTime: @escaping (AttackSearch) -> Bool = { _ in false }

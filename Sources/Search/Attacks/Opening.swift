@@ -3,14 +3,15 @@ internal import Simulation
 
 /// A state from which attack plans start, and the preparatory commands that lead to it.
 ///
-/// The current state is always an opening. Other openings first let pending requests finish or new
-/// ones execute, because some attacks need an unused sequence number, an earlier reply or a
-/// checkpoint.
+/// The simulation's current state is always one of them. The others first let pending requests
+/// finish or new ones execute, because some attacks need an unused sequence number, an earlier
+/// reply or a checkpoint.
 struct Opening: Sendable {
   let preparations: Plan
-  /// The run after the preparations; each plan continues in a copy of it.
+  /// The simulation run after the preparatory commands; each attack plan continues in a copy of it.
   let run: PlanRun
-  /// The number of moves (faults, repairs and view changes) that the preparations use up.
+  /// The number of faults, repairs and view changes in the preparatory commands, which count
+  /// towards an attack's limit on moves.
   let moveCount: Int
   let members: [ReplicaID]
   /// The requests that can compete for a sequence number.
@@ -40,18 +41,20 @@ struct Opening: Sendable {
     ].map { ($0 ?? .zero).next }
   }
 
-  /// The view of a plan's stage, where stage 0 is the current view.
+  /// Returns the view in which a stage of an attack plan runs: the current view for stage 0, and
+  /// one view later for each further stage.
   func view(at stage: Int) -> View {
     guard run.world.settings.protocol.hasBallots else {
       return View(view.numberInEpoch + stage, in: view.epoch)
     }
-    // Each ballot has the next round and the next replica as its owner.
+    // In Multi-Paxos, each further stage uses a ballot of the next round, owned by the next
+    // replica.
     return View((view.numberInEpoch + stage) % members.count, in: view.epoch + stage)
   }
 
   func primary(at stage: Int) -> ReplicaID { run.world.settings.primary(of: view(at: stage)) }
 
-  /// Returns up to three competing requests, pending ones first.
+  /// Returns up to three requests that can compete for a sequence number, those already sent first.
   ///
   /// If there is only one client, two of its consecutive requests compete.
   private static func competingRequests(in world: World) -> [CompetingRequest] {
@@ -85,7 +88,7 @@ extension Opening {
     }
     choices.append((2, [repairs] + requests(1, in: world)))
     if world.supports(.checkpoints) {
-      // The next request will complete a checkpoint.
+      // Execute enough requests beforehand that the attack's first request triggers a checkpoint.
       let interval: Int = world.settings.checkpointInterval
       let lastUsedSequence: Int =
         Opening(Plan(stages: [repairs]), after: start).openSequences[1].number - 1

@@ -35,14 +35,18 @@ struct Plan: Hashable, Sendable {
     /// this view.
     var unlessInView: View?
 
-    /// The ticks that order the actions at the start of a stage; no time passes between them.
+    /// Two negative tick values that order the actions at the start of a stage: those before the
+    /// forced timeouts, and the timeouts themselves.
+    ///
+    /// No simulated time passes between them.
     static let (beforeTimeouts, timeouts): (Int, Int) = (-2, -1)
   }
 
   /// One fault, view change or request, which may take several commands.
   struct Move: Hashable, Sendable {
     let id: Int
-    /// Whether the move counts towards the search's limit on moves; requests do not.
+    /// Whether this counts towards the search's limit on faults and view changes; false for a
+    /// client request.
     let isCounted: Bool
   }
 
@@ -53,7 +57,8 @@ struct Plan: Hashable, Sendable {
 }
 
 extension [Plan.Action] {
-  /// The moves to which these actions belong, in order of first appearance.
+  /// The faults, view changes and requests to which these actions belong, in order of first
+  /// appearance.
   var moves: [Plan.Move] {
     var moves: [Plan.Move] = []
     for action in self where !moves.contains(action.move) { moves.append(action.move) }

@@ -2,11 +2,13 @@ internal import Simulation
 
 /// A fixed range of numbered attack plans, tried in order.
 ///
-/// A batch mutates only plans that nearly succeeded in the same batch. Its plans therefore depend
-/// only on the seed and the batch index, whichever job or shard runs it.
+/// Some plans are random variations of an earlier plan that nearly succeeded, always from the same
+/// batch. The plans therefore depend only on the seed and the batch index, however the search is
+/// parallelised.
 struct PlanBatch: Sendable {
   static let size: Int = 250
-  /// A batch ends after this many successful plans; the shortest becomes the result.
+  /// The number of successful attack plans at which a batch ends; the shortest of them becomes the
+  /// search's result.
   private static let maxSuccesses: Int = 8
 
   private(set) var planCount: Int = 0
@@ -16,7 +18,8 @@ struct PlanBatch: Sendable {
 
   private let planNumbers: Range<Int>
   private var random: RandomSource
-  /// The latest of the plans that came closest to a violation of agreement.
+  /// The seeds and score of the plan that came closest to violating agreement; the later plan wins
+  /// a tie.
   private var nearMiss: (seeds: PlanSeeds, score: Int)?
 
   /// Creates batch number `index` of a search that tries `total` plans.
@@ -56,7 +59,8 @@ struct PlanBatch: Sendable {
 }
 
 extension Invariant {
-  /// A score that is higher for the invariants that directly imply agreement.
+  /// How close a violation of this invariant is to a violation of agreement: 2 if agreement
+  /// directly depends on the invariant, otherwise 1.
   fileprivate var nearMissScore: Int {
     switch self {
     case .preparedUnique, .committedSurvives, .heldOnce, .decidedSurvives: 2

@@ -22,7 +22,8 @@ extension PlanGenerator {
     return chosen
   }
 
-  /// Gives Byzantine replicas faults from the catalogue that fit their roles in this plan.
+  /// Gives the Byzantine replicas random faults that fit their roles (primary or backup) in this
+  /// attack plan.
   mutating func addByzantineFaults() {
     var random: RandomSource = seeds[.byzantineFaults]
     for replica in byzantineReplicas + byzantineReplicas.filter({ _ in random.chance(15) })
@@ -44,7 +45,8 @@ extension PlanGenerator {
       }
       let randomFault: FaultSpecification = random.faultSpecification(
         random.element(of: kinds), in: opening.run.world)
-      // The random recipients are replicas, so they are dropped for a fault that targets clients.
+      // The random recipient list holds only replicas, so ignore it for `lie-to-clients`, which
+      // affects messages to clients.
       let recipients: [Principal]? =
         randomFault.kind == .lieToClients
         ? nil : randomFault.target.recipients?.filter { $0 != .replica(replica) }
@@ -70,7 +72,8 @@ extension PlanGenerator {
         add([twin(replica, assignments)], in: 0, at: Plan.Action.beforeTimeouts)
       } else if !settings.protocol.hasCertificates {
         guard proposes else { continue }
-        // Only the current primary can be given named requests to propose.
+        // The `equivocate` command can list specific requests only for the current primary, so they
+        // are listed only in stage 0.
         let shares: [Equivocation.Share] = (0..<(stage == 0 ? 2 : 0)).map { requestIndex in
           .init(
             opening.competingRequests[requestIndex].name,
@@ -89,8 +92,8 @@ extension PlanGenerator {
     }
   }
 
-  /// For each correct replica, the index (0 or 1) of the competing request in the messages sent to
-  /// it.
+  /// For each correct replica, which of two conflicting requests (index 0 or 1) the Byzantine
+  /// replicas put in their messages to it.
   private typealias RequestAssignments = [(replica: ReplicaID, requestIndex: Int)]
 
   private func drawAssignments(isSplit: Bool, _ random: inout RandomSource) -> RequestAssignments {
@@ -104,7 +107,9 @@ extension PlanGenerator {
     return assignments.sorted { $0.requestIndex < $1.requestIndex }
   }
 
-  /// Replaces the replica's PRE-PREPAREs by forged ones with matching votes, sometimes twice.
+  /// Replaces the replica's PRE-PREPAREs with forged ones and matching votes.
+  ///
+  /// Sometimes a second set of forged messages follows for the same sequence number.
   private mutating func addProposals(
     by replica: ReplicaID, to assignments: RequestAssignments, at sequence: SequenceNumber,
     in stage: Int,

@@ -1,7 +1,8 @@
 internal import PBFT
 internal import Simulation
 
-/// Generates competing requests, so that successive primaries propose different requests first.
+/// Generates the client requests of an attack plan, arranged so that the primaries of successive
+/// views receive different requests first.
 extension PlanGenerator {
   mutating func addRequests() {
     var random: RandomSource = seeds[.requests]
@@ -29,7 +30,8 @@ extension PlanGenerator {
     }
   }
 
-  /// Returns the commands that deliver a competing request to the primary of a later view.
+  /// Returns the commands that send the competing request at `index`, so that the primary of a
+  /// later view can propose it instead of the first request.
   private func competingRequestCommands(_ index: Int, _ random: inout RandomSource)
     -> [TimedCommand]
   {

@@ -4,9 +4,9 @@ internal import Simulation
 /// Generates one random attack plan: a number of view changes, competing requests, and faults for
 /// each view.
 ///
-/// A fault applies to all messages of one kind in one view. Choosing per view instead of per
-/// message makes it likely to find the long runs that break agreement. Generation does not depend
-/// on which rules are disabled.
+/// A fault applies to all messages of one kind in one view. Choosing faults per view instead of per
+/// message makes the search likely to find the long runs that break agreement. Generation does not
+/// depend on which rules are disabled.
 struct PlanGenerator {
   let seeds: PlanSeeds
   let opening: Opening
@@ -16,13 +16,16 @@ struct PlanGenerator {
   private(set) var byzantineReplicas: [ReplicaID] = []
   private var stages: [Plan.Stage]
   private var moveCount: Int = 0
-  /// The plan's faults; some are dropped if the plan would exceed its limit on moves.
+  /// The plan's faults; some are dropped if the plan would exceed its limit on faults and view
+  /// changes.
   private var faults: [Plan.Move] = []
 
-  /// A command, with the stage and the tick at which it is performed.
+  /// A command, with the stage of the plan (one per view) and the time within that stage at which
+  /// it is performed.
   typealias TimedCommand = (stage: Int, tick: Int, command: Command)
 
-  /// Returns the plan for `seeds`, without the preparatory commands of `opening`.
+  /// Returns the attack plan that `seeds` determine, without the preparatory commands that lead to
+  /// `startingState`.
   static func plan(
     from seeds: PlanSeeds, after opening: Opening, maxMoves: Int, maxByzantine: Int
   ) -> Plan {
@@ -90,7 +93,8 @@ struct PlanGenerator {
     return move
   }
 
-  /// Returns a random tick at which the stage may still have messages in flight.
+  /// Returns a random time within a stage, in ticks of half the maximum latency, at which messages
+  /// may still be in flight.
   func randomTick(in stage: Int, _ random: inout RandomSource) -> Int {
     random.number(0...(stage == 0 ? 7 : 11))
   }
@@ -121,7 +125,8 @@ struct PlanGenerator {
     }
     random = seeds[.timeouts, stage]
     if random.chance(25) { stages[stage - 1].end = .atTick(randomTick(in: stage - 1, &random)) }
-    // In Multi-Paxos each replica that times out would start a ballot of its own.
+    // In Multi-Paxos only the next leader times out, because each replica that timed out would
+    // start a ballot of its own.
     let timedOut: [ReplicaID] =
       settings.protocol.hasBallots
       ? [primary]

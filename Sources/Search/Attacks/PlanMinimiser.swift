@@ -1,6 +1,6 @@
 internal import Simulation
 
-/// Shortens a successful plan, one trial at a time.
+/// Shortens an attack plan that reached its goal, by testing one smaller version at a time.
 struct PlanMinimiser: Sendable {
   /// The unit that one pass tries to remove: whole moves (such as a fault), or single commands.
   private enum Pass: Sendable { case moves, commands }
@@ -8,11 +8,15 @@ struct PlanMinimiser: Sendable {
   private let planNumber: Int
   private var plan: Plan
   private var shortestRun: PlanRun
-  /// The remaining passes; moves are tried twice, because removing commands can make a whole move
-  /// unnecessary.
+  /// The remaining passes.
+  ///
+  /// The pass that removes whole moves (such as faults) runs twice, because removing single
+  /// commands can make a move unnecessary.
   private var passes: [Pass] = [.moves, .commands, .moves]
-  /// The delta debugger for the current pass; each element is all the actions of one move, or a
-  /// single action.
+  /// The delta debugger for the current pass.
+  ///
+  /// Each element that it may remove is either a single action, or all the actions of one fault,
+  /// view change or request.
   private var debugger: DeltaDebugger<[Plan.Action]> = DeltaDebugger([])
   private let goal: Condition
 
@@ -27,7 +31,8 @@ struct PlanMinimiser: Sendable {
   /// The shortest attack so far.
   var attack: Attack {
     let countedMoves: Int = shortestRun.performedActions.moves.count(where: \.isCounted)
-    // A link cut that blocks a competing request counts as a move only if there is no other fault.
+    // A link cut that only keeps a request from the primary is normally not counted. Count it if
+    // the attack has no other fault or view change.
     let isBlocking: Bool = shortestRun.performedActions.contains {
       if case .cut = $0.command { true } else { false }
     }
@@ -55,7 +60,7 @@ struct PlanMinimiser: Sendable {
     debugger.accept(removableUnits)
   }
 
-  /// The performed actions, divided into the units that this pass leaves out.
+  /// The performed actions, divided into the groups that the current pass tries to remove.
   private var removableUnits: [[Plan.Action]] {
     let actions: [Plan.Action] = shortestRun.performedActions
     guard passes.first == .commands else {
@@ -68,8 +73,9 @@ struct PlanMinimiser: Sendable {
 }
 
 extension Command {
-  /// Whether the minimiser may remove the command only together with the rest of its fault, which
-  /// would be hard to follow without it.
+  /// Whether the command may be removed only together with the other commands of the same fault.
+  ///
+  /// Without this command, the others would be hard for a reader to understand.
   fileprivate var isEssentialToMove: Bool {
     switch self {
     case .misbehave, .crash, .restart, .restartEmpty: true

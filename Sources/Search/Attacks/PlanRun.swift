@@ -16,14 +16,16 @@ struct PlanRun: Sendable {
   private(set) var isAbandoned: Bool = false
 
   private let goal: Condition
-  /// The limit on simultaneously faulty replicas; f applies instead if it is larger.
+  /// The requested limit on simultaneously faulty replicas; the cluster's f is used instead if f is
+  /// larger.
   private let maxFaulty: Int
   private let faultyAtStart: Int
-  /// The step at which the current stage is abandoned.
+  /// The simulation step at which the run is abandoned if the plan's current stage has not ended.
   private var stepLimit: Int = .max
 
-  /// The longest wait for the network to go quiet, which is enough for a view change and one
-  /// request.
+  /// The longest wait for messages to stop arriving, in ticks of half the maximum latency.
+  ///
+  /// It is enough for a view change and one request.
   private static let maxTicksUntilQuiet: Int = 24
 
   init(from world: World, goal: Condition, maxFaulty: Int) {

@@ -1,6 +1,7 @@
 /// The random seeds from which one attack plan is generated, one for each decision.
 ///
-/// A mutation replaces only some of the seeds, so the other decisions stay the same.
+/// Replacing only some of the seeds gives a similar plan, in which the other decisions stay the
+/// same.
 struct PlanSeeds: Hashable, Sendable {
   /// A random decision that has its own seed, either for the whole plan or for each view.
   enum Decision: Int, CaseIterable {
@@ -19,7 +20,7 @@ struct PlanSeeds: Hashable, Sendable {
     seeds = (0..<Decision.allCases.count * Self.viewsWithOwnSeeds).map { _ in random.seed() }
   }
 
-  /// The random number generator for one decision in one stage.
+  /// The random number generator for one decision in one stage (view) of the attack plan.
   subscript(decision: Decision, stage: Int = 0) -> RandomSource {
     let index: Int = decision.rawValue * Self.viewsWithOwnSeeds + stage % Self.viewsWithOwnSeeds
     return RandomSource(seeds[index] &+ UInt64(stage))

@@ -9,7 +9,8 @@ package struct SearchLimits: Hashable, Sendable {
   package var moves: Int
   /// The maximum number of plans to try, or nil if only the time limit ends the search.
   package var plans: Int?
-  /// The time limit, which the caller enforces with its own clock; nil if only the plans are limited.
+  /// The time limit, which the caller enforces with its own clock; nil if only the number of plans
+  /// is limited.
   package var seconds: Int?
   package var seed: UInt64
 

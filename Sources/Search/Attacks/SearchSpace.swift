@@ -4,7 +4,7 @@ internal import Simulation
 /// The starting states, limits and goal that all plans of one attack search share.
 struct SearchSpace: Sendable {
   let goal: Condition
-  /// The initial run, in which no plan has been played yet.
+  /// The simulation run in its starting state, before any attack plan has been applied.
   let start: PlanRun
   let seed: UInt64
   private let maxMoves: Int
@@ -20,7 +20,10 @@ struct SearchSpace: Sendable {
 
   static let faultFreePlanCount: Int = 2
 
-  /// The first plans, which contain no faults: the goal may only need time, or many requests.
+  /// The plans that are tried first.
+  ///
+  /// They contain no faults, because waiting or sending many requests may be enough to reach the
+  /// goal.
   var plansWithoutFaults: [Plan] {
     [
       Plan(stages: [Plan.Stage(end: .afterTimeouts(30))]),

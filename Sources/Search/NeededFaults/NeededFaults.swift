@@ -6,7 +6,8 @@ package import Simulation
 /// The search incrementally replays the branch with fewer and fewer faults, until none can be left
 /// out.
 package struct NeededFaults: Sendable {
-  /// A fault command and the step of the original branch that it led to.
+  /// A command that injected a fault, with its step on the original branch and whether the
+  /// condition depends on it.
   package struct Fault: Hashable, Sendable {
     package let step: Int
     package let command: Command
@@ -25,7 +26,8 @@ package struct NeededFaults: Sendable {
   private var recordedRun: RecordedRun
   /// The replay in progress; nil while the original branch is still being recorded.
   private var replay: PartialReplay?
-  /// The minimiser of fault indices; nil until the replay with all faults has met the condition.
+  /// The delta debugger that shrinks the list of faults, given as entry indices; nil until a replay
+  /// with all faults has met the condition.
   private var debugger: DeltaDebugger<Int>?
 
   /// Prepares to examine the current branch: up to the current step if the condition holds there,
@@ -85,8 +87,9 @@ package struct NeededFaults: Sendable {
       isOver = true
       return
     }
-    // The grace period allows for different random latencies, but is too short for a new cause,
-    // such as a later timeout, to meet the condition.
+    // Run a little past the original end, because the random latencies differ without some faults.
+    // The extra time is too short for a new cause, such as a later timeout, to make the condition
+    // true.
     let latency: Duration = start.configuration.mostLatency
     beginReplay(keeping: candidate, grace: Duration(microseconds: 5 * latency.microseconds))
   }

@@ -6,7 +6,7 @@ package import Simulation
 struct PartialReplay: Sendable {
   /// The commands performed so far, with one `step` command for each event.
   private(set) var commands: [Command] = []
-  /// The indices of the entries whose faults were performed.
+  /// The indices, in `entries`, of the fault commands that this replay has performed.
   private(set) var usedFaults: [Int] = []
   /// The recorded commands that were skipped because they are invalid in this replay.
   private(set) var skippedCommands: [Command] = []

@@ -6,7 +6,7 @@ package import Simulation
 /// Blocking one kind of message takes several commands: `cut` for future messages and `drop each`
 /// for those in flight. If consecutive, they form one fault. Every other fault is a single command.
 package struct PastFault: Hashable, Sendable {
-  /// The step that the fault's first command produced.
+  /// The step at which the fault's first command was performed.
   package let step: Int
   package private(set) var commands: [Command]
 

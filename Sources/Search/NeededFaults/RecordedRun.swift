@@ -10,7 +10,8 @@ struct RecordedRun: Sendable {
   private var world: World
   /// The actions that remain to be replayed, in reverse order.
   private var actions: [RecordedAction]
-  /// The steps of the branch that were waits or skipped commands, which `world` does not count.
+  /// The number of the branch's steps that were waits or skipped commands, which `world.step` does
+  /// not include.
   private var emptySteps: Int = 0
   /// The number of events at the current simulated time since the last entry.
   private var eventsAtCurrentTime: Int = 0
@@ -20,7 +21,7 @@ struct RecordedRun: Sendable {
     let time: Instant
     /// The number of events at the same simulated time that precede this entry.
     let eventsBefore: Int
-    /// The step of the original branch after the command.
+    /// The step at which the command was performed on the original branch.
     let step: Int
     let command: Command?
     /// The command with messages identified by content, because message IDs change when a fault is

@@ -14,7 +14,9 @@ package struct Retraction: Sendable {
   /// The replay in progress; nil while the original branch is still being recorded.
   private var replay: PartialReplay?
 
-  /// Prepares to leave out the command at `step`; the default is the next command, or else the
+  /// Prepares a replay without the command at `step`.
+  ///
+  /// If `step` is nil, it omits the command recorded right after the current step, or else the
   /// latest fault.
   ///
   /// - Throws: `CommandError` if the current branch has no such command.

@@ -1,19 +1,20 @@
 internal import PBFT
 
-/// Checks that the results that correct clients accept are linearizable (section 3).
+/// Checks that the results that correct clients accept are linearizable (§3).
 ///
-/// It sees only what clients send and accept, and nothing of the replicas. Linearizability is a local
-/// property, so each key has a ``KeyHistory`` of its own.
+/// It sees only what clients send and accept, and nothing of the replicas. A store is linearizable
+/// if each of its keys is, so each key has a ``KeyHistory`` of its own.
 struct LinearizabilityChecker: Equatable, Sendable {
-  /// The histories in the order in which their keys were first used.
+  /// The history of operations on each key of the store, in the order in which the keys were first
+  /// used.
   private var histories: ChunkedList<KeyHistory> = ChunkedList()
   private var historyIndex: [String: Int] = [:]
   /// The index in `histories` for each request whose result a client is awaiting.
   private var historyIndexByPendingRequest: [RequestName: Int] = [:]
   /// The requests of faulty clients, each of which is added once however often it is sent.
   private var faultyRequests: DigestList = DigestList()
-  /// The key under which replicas store their agreed time, which is not checked; nil if they keep
-  /// no such clock.
+  /// The store key that holds the replicas' agreed time, and is excluded from the check; nil if the
+  /// replicas keep no such clock.
   private let clockKey: String?
 
   init(_ settings: Settings) { clockKey = settings.clockBound == nil ? nil : Replica.timeKey }
@@ -58,7 +59,9 @@ struct LinearizabilityChecker: Equatable, Sendable {
       after: call.predecessor)
   }
 
-  /// The index of the history that an operation belongs to, or nil if it is not checked.
+  /// Returns the index of the history for the operation's key, creating the history if needed.
+  ///
+  /// Returns nil for membership changes and for the clock key, which are not checked.
   private mutating func history(of operation: Operation) -> Int? {
     if case .members = operation { return nil }
     let key: String = operation.key

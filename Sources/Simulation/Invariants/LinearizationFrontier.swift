@@ -1,10 +1,10 @@
 internal import PBFT
 
-/// The possible states of one key after a prefix of its history, over all linearizations of that
-/// prefix.
+/// The states that one key of the store can be in after the events examined so far, over all
+/// linearizations of those events.
 ///
-/// A write is applied as late as possible: when its own result is accepted, or just before a call
-/// whose result is accepted earlier.
+/// A write is applied as late as possible: when its own result is accepted, or just before another
+/// call whose result is accepted first.
 struct LinearizationFrontier: Equatable, Sendable {
   /// One operation of a client.
   struct Call: Equatable, Sendable {
@@ -28,12 +28,15 @@ struct LinearizationFrontier: Equatable, Sendable {
     var isUnobserved: Bool { !isPending && result == nil }
   }
 
+  /// Whether some order of the calls produces an accepted result, none does, or the search hit its
+  /// limit.
   enum Outcome { case explained, unexplained, tooManyStates }
 
   private struct State: Hashable, Sendable {
     /// A store that holds only this key.
     var store: KeyValueStore = KeyValueStore()
-    /// The positions of the open calls that have taken effect, in ascending order.
+    /// The positions of the calls that have taken effect but have not completed, in ascending
+    /// order.
     var applied: [Int] = []
 
     mutating func markApplied(_ position: Int) {
@@ -50,7 +53,7 @@ struct LinearizationFrontier: Equatable, Sendable {
   /// The maximum number of writes that may still take effect but whose results will never be known.
   static let maxUnobservedWrites: Int = 64
 
-  /// The position of the next event.
+  /// The position, in the key's history, of the next invocation or acceptance to examine.
   private(set) var position: Int = 0
   /// The calls that have been invoked but not completed at this position, in order of completion.
   private(set) var calls: [Call] = []
@@ -64,9 +67,9 @@ struct LinearizationFrontier: Equatable, Sendable {
     calls.insert(call, at: calls.partitionPoint { $0.deadline > call.deadline })
   }
 
-  /// Advances past the completion of the call invoked at position `target`.
+  /// Advances past the completion of the call that was invoked at `callPosition`.
   ///
-  /// The frontier changes only if the outcome is `.explained`.
+  /// The set of possible states changes only if the outcome is `.explained`.
   mutating func complete(_ target: Int) -> Outcome {
     guard calls.count(where: \.isUnobserved) <= Self.maxUnobservedWrites else {
       return .tooManyStates
@@ -110,7 +113,8 @@ struct LinearizationFrontier: Equatable, Sendable {
     for call in calls where !call.isRead && !state.applied.contains(call.position) {
       var next: State = state
       let result: String = next.store.execute(call.operation)
-      // Calls with the same operation and result are interchangeable, so the earliest deadline goes first.
+      // Calls with the same operation and result are interchangeable, so try only the one that
+      // completes first.
       guard call.result == nil || call.result == result,
         !tried.contains(where: { $0.operation == call.operation && $0.result == call.result })
       else { continue }

@@ -26,7 +26,7 @@ struct MemberHistory: Equatable, Sendable {
 
   /// Adds an epoch if the executed request is a valid membership change.
   ///
-  /// Only the first replica's execution has an effect.
+  /// Later executions of the same request by other replicas are ignored.
   mutating func recordExecution(_ request: Request, at n: SequenceNumber, under settings: Settings)
   {
     guard case .members(let change) = request.operation, let last = epochs.last,

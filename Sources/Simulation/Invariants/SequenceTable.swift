@@ -28,9 +28,10 @@ struct SequenceTable<Record: SequenceRecord>: Sendable {
   ///
   /// A table that discards old records uses `ring` instead.
   private var records = ChunkedList<Record>()
-  /// The outlier records, sorted by sequence number.
+  /// The records whose sequence numbers were far above all others when they were added, sorted by
+  /// sequence number.
   ///
-  /// Their sequence numbers are not used in the main storage.
+  /// They are kept here instead of in `records` or `ring`.
   private var outliers: [Outlier] = []
   /// The sequence number up to which records have been discarded.
   private(set) var discardedUpTo = 0
@@ -85,10 +86,10 @@ struct SequenceTable<Record: SequenceRecord>: Sendable {
     return Position(index: index(of: n))
   }
 
-  /// The largest gap in sequence numbers that is filled with empty records, which equals the
-  /// largest watermark window.
+  /// The largest gap in sequence numbers that is filled with empty records.
   ///
-  /// A record further ahead becomes an outlier.
+  /// It equals the largest allowed distance between the watermarks. A record further ahead is
+  /// stored in `outliers`.
   private static var maxGap: Int { 4_000 }
 
   subscript(position: Position) -> Record {

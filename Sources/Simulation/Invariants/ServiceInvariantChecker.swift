@@ -5,7 +5,7 @@ internal import PBFT
 ///
 /// It considers correct replicas only; see ``FaultIntervals``.
 struct ServiceInvariantChecker: Equatable, Sendable {
-  /// The number of replica machines, including spares.
+  /// The number of replicas, including spare ones that are not members of the cluster.
   private let machineCount: Int
   /// The executed batches and checkpoint digests, by sequence number.
   private(set) var executionRecords: SequenceTable<ServiceRecord>
@@ -15,7 +15,8 @@ struct ServiceInvariantChecker: Equatable, Sendable {
   private(set) var faultyClients: UInt64 = 0
   private(set) var faultIntervals: FaultIntervals
   private(set) var violations: [Violation] = []
-  /// Tentative results and answers to reads; nil if the settings allow neither.
+  /// The results that replicas have sent for tentative executions and read-only requests; nil if
+  /// both optimisations are off.
   var uncommitted: UncommittedResults?
 
   /// Whether a request is genuine only if it carries its client's signature.
@@ -50,8 +51,8 @@ struct ServiceInvariantChecker: Equatable, Sendable {
     faultIntervals.restart(replica, at: now)
   }
 
-  /// Bit i is set if replica i has lost the record of what it sent, and no other replica restores
-  /// it.
+  /// A bit mask of the replicas that have lost their stable storage, and so may contradict their
+  /// earlier messages.
   private(set) var amnesiaMask: UInt16 = 0
 
   /// Marks a replica as Byzantine, because it misbehaves or has lost its stable storage and may
@@ -137,7 +138,8 @@ struct ServiceInvariantChecker: Equatable, Sendable {
     newViolations.append(violation)
   }
 
-  /// Completes a violation that was just reported with the view in which it was detected.
+  /// Stores the view of detection in a reported violation that has no view of its own, and returns
+  /// the violation.
   mutating func assignView(to violation: Violation, detectedIn view: View) -> Violation {
     guard violation.takesViewOfDetection, let index = violations.lastIndex(of: violation) else {
       return violation
@@ -159,7 +161,9 @@ extension ServiceInvariantChecker {
     uncommitted?.recordRequest(request)
   }
 
-  /// Records that a replica executed a request rather than skipping it, and returns any violations.
+  /// Records that a replica executed a request, and returns any violations.
+  ///
+  /// It is not called for a request that the replica skipped as already executed.
   mutating func recordRequestExecution(
     _ n: SequenceNumber, _ index: Int, _ request: Request, _ result: String, _ replica: ReplicaID
   ) -> [Violation] {

@@ -94,8 +94,8 @@ extension ServiceInvariantChecker {
     reportAccepted(entry, against: [committed], &newViolations)
   }
 
-  /// Reports each accepted tentative result whose executions have all been superseded by committed
-  /// batches.
+  /// Reports a violation for each tentative result that a client accepted, if different batches
+  /// have since committed wherever the request was executed.
   mutating func checkAcceptedResults(_ newViolations: inout [Violation]) {
     for entry in uncommitted?.accepted ?? [] where areSuperseded(entry.executions) {
       uncommitted?.accepted.removeAll { $0.name == entry.name }

@@ -5,8 +5,10 @@ public struct Violation: Hashable, Sendable {
   public let invariant: Invariant
   /// The sequence number concerned; zero if there is none.
   public let sequence: SequenceNumber
-  /// The view of the offending message; where that has none, the view of the replica or client at
-  /// which the violation was detected.
+  /// The view of the offending message.
+  ///
+  /// If the message has no view, this is the view of the replica or client at which the violation
+  /// was detected.
   public internal(set) var view: View
   /// The replicas involved, each with the digest or result that it holds.
   public let witnesses: [Witness]
@@ -36,6 +38,7 @@ public struct Violation: Hashable, Sendable {
     }
   }
 
+  /// A replica whose digest or result is evidence of the violation.
   public struct Witness: Hashable, Sendable {
     public let replica: ReplicaID
     public let digest: Digest?
@@ -97,7 +100,8 @@ public struct Violation: Hashable, Sendable {
     self.statement = statement
   }
 
-  /// A violation of ``Invariant/linearizable``, which has no witnesses because only clients observe it.
+  /// Creates a violation of ``Invariant/linearizable``, which names no replicas because only
+  /// clients observe it.
   init(unexplained call: Call, after predecessor: Call?) {
     self.init(.linearizable, .zero, View(0), [], request: call.request, accepted: call.result)
     operation = call.operation

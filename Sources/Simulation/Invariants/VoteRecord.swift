@@ -30,8 +30,8 @@ struct VoteRecord: SequenceRecord {
 
   /// Records that replicas reached a phase.
   ///
-  /// Returns the updated agreement for this view and digest, and all other agreements, normally
-  /// none.
+  /// Returns the updated entry for this view and digest, and the entries for other views or
+  /// digests, of which there are normally none.
   @inline(__always)
   mutating func recordPhase(
     _ phase: Phase, _ view: View, _ digest: Digest, _ replicas: UInt16

@@ -9,7 +9,8 @@ extension World {
   ) {
     recordForConditions(observation, of: owner)
     emit(.observed(owner, observation), &traceEvents)
-    // A twin is not a separate replica, so the invariant checker never sees its events.
+    // The second copy of a replica (its twin) shares the original's ID, so its events are kept from
+    // the invariant checker.
     guard records.contains(.invariants), !actsAsTwin else { return }
     switch owner {
     case .replica(let replica):
@@ -23,7 +24,8 @@ extension World {
     }
   }
 
-  /// Records the facts from an observation that conditions can query later.
+  /// Records the facts from an observation that conditions in `run until` and `expect` can query
+  /// later.
   @inline(__always)
   private mutating func recordForConditions(_ observation: PBFT.Observation, of owner: Principal) {
     switch observation {
@@ -83,8 +85,10 @@ extension World {
     }
   }
 
-  /// Returns the violations of one invariant, including an unreported linearizability violation;
-  /// for nil, returns ``violations``.
+  /// Returns the violations of one invariant, or all reported violations if `invariant` is nil.
+  ///
+  /// For `.linearizable`, it also returns a violation that the cluster's settings keep from being
+  /// reported.
   package func violations(of invariant: Invariant?) -> [Violation] {
     guard let invariant else { return violations }
     if invariant == .linearizable, let violation = invariantChecker.unreportedViolation {
@@ -163,7 +167,7 @@ extension World {
 
   /// Checks that an accepted or buffered PRE-PREPARE, PREPARE or COMMIT lies within the watermarks.
   ///
-  /// It uses the watermarks from before the message, which may have moved h.
+  /// Handling the message may have advanced the watermarks, so the check uses their earlier values.
   @inline(__always)
   mutating func checkWatermarkInvariant(
     _ message: Message, _ ruleResult: RuleResult, _ replica: ReplicaID,

@@ -81,7 +81,7 @@ struct LinkFault: Hashable, Sendable {
 package struct Links: Hashable, Sendable {
   let replicaCount: Int
   let clientCount: Int
-  /// Whether the last client is the administrator.
+  /// Whether the last client is the administrator, which may request membership changes.
   let hasAdministrator: Bool
   /// The active faults, in the order in which they were added.
   private(set) var faults: [LinkFault] = []
@@ -102,7 +102,8 @@ package struct Links: Hashable, Sendable {
 
   /// The number of replicas and clients.
   ///
-  /// Twins are not counted, and their indices start at this value.
+  /// Second copies of replicas (twins) are not counted, and their endpoint indices start at this
+  /// value.
   var endpointCount: Int { replicaCount + clientCount }
   private var endpointCountWithTwins: Int { endpointCount + replicaCount }
 
@@ -150,7 +151,8 @@ package struct Links: Hashable, Sendable {
     state(of: link) { $0.covers(MessageFilter(kind)) }
   }
 
-  /// Combines a link's unfiltered faults with those whose message filter satisfies `isSelected`.
+  /// Returns the combined effect on a link of the faults that apply to all messages, and of those
+  /// whose message filter satisfies `isSelected`.
   private func state(of link: Link, with isSelected: (MessageFilter) -> Bool) -> LinkState {
     let linkIndex = linkIndex(of: link)
     var state = states[linkIndex]
@@ -193,7 +195,9 @@ package struct Links: Hashable, Sendable {
     recomputeStates()
   }
 
-  /// Removes from the matching links each fault whose messages are all covered by the pattern.
+  /// Removes faults from the links that match the pattern.
+  ///
+  /// A fault stays if it also affects messages that the pattern does not match.
   mutating func heal(_ pattern: LinkPattern) {
     for linkIndex in states.indices {
       guard let link = link(at: linkIndex), pattern.matches(link) else { continue }
@@ -204,7 +208,7 @@ package struct Links: Hashable, Sendable {
     recomputeStates()
   }
 
-  /// Resets the links of a replica's twin to match those of the original.
+  /// Resets the links of a replica's second copy (its twin) to match those of the original.
   mutating func endTwin(of replica: ReplicaID) {
     for linkIndex in states.indices {
       guard let link = link(at: linkIndex) else { continue }
@@ -233,14 +237,15 @@ package struct Links: Hashable, Sendable {
     }
   }
 
-  /// The states of all links that do not involve a twin.
+  /// The states of all links that do not involve a twin (the second copy of a replica).
   var statesOfFirstCopies: [LinkState] {
     (0..<endpointCount).flatMap {
       states[($0 * endpointCountWithTwins)..<($0 * endpointCountWithTwins + endpointCount)]
     }
   }
 
-  /// The index and state of each twin link that differs from the original replica's link.
+  /// The index and state of each link of a twin (the second copy of a replica) that differs from
+  /// the original replica's link.
   var statesOfSecondCopies: [(linkIndex: Int, state: LinkState)] {
     states.indices.compactMap { linkIndex in
       guard let link = link(at: linkIndex), link.fromTwin || link.toTwin else { return nil }
@@ -249,7 +254,8 @@ package struct Links: Hashable, Sendable {
     }
   }
 
-  /// The links that have a fault on all their messages, excluding the links of twins.
+  /// The links that have a fault on all their messages, excluding the links of twins (second copies
+  /// of replicas).
   var faultyLinks: [(from: Principal, to: Principal, state: LinkState)] {
     guard areFaulty else { return [] }
     return states.indices.compactMap { linkIndex in

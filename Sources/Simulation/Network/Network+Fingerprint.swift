@@ -7,7 +7,8 @@ extension Instant: Fingerprintable {
 extension Envelope: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(id, message, from, to, sent, due, heldByLink, toTwin)
-    // The first hash layout omits `fromTwin`, and saved sessions depend on that.
+    // The legacy hash layout omits `fromTwin`, and the hashes in older saved sessions depend on
+    // that.
     if fromTwin, !fingerprint.usesLegacyLayout { fingerprint.combine(1) }
   }
 }

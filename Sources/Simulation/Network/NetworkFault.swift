@@ -12,7 +12,8 @@ public struct NetworkFault: Hashable, Sendable {
 }
 
 extension World {
-  /// The active network faults, oldest first, followed by the overridden timeouts.
+  /// The active link faults, oldest first, followed by one entry for each replica whose view-change
+  /// timeout has been overridden.
   public var networkFaults: [NetworkFault] {
     links.faults.map { fault in
       NetworkFault(
@@ -31,7 +32,8 @@ extension World {
       }
   }
 
-  /// Whether both ends of the link exist; a twin exists only while it is running.
+  /// Whether both ends of the link exist; the second copy of a replica (its twin) exists only while
+  /// it is running.
   private func endpointsExist(_ link: Link) -> Bool {
     func exists(_ end: Principal, _ isTwin: Bool) -> Bool {
       guard isTwin, case .replica(let replica) = end else { return true }

@@ -1,6 +1,7 @@
 internal import PBFT
 
-/// A record of every message copy ever sent, so that conditions can count them.
+/// A log of every message sent, with one row per recipient, so that conditions such as `sent
+/// PREPARE <= 9` can count them.
 struct SentMessageLog: Equatable, Sendable {
   /// The fields of a sent message that a pattern can match, packed into sixteen bytes.
   private struct Row: Equatable, Sendable {
@@ -89,8 +90,9 @@ struct SentMessageCounts: Sendable {
 }
 
 extension World {
-  /// The number of messages sent, counting each recipient's copy, which is also the ID of the
-  /// latest one.
+  /// The number of messages sent, counting a broadcast once per recipient.
+  ///
+  /// It equals the ID of the latest message.
   public var copiesSent: Int { lastMessageID }
 
   /// Returns the number of sent messages that match a pattern, including lost ones.

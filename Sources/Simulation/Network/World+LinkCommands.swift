@@ -76,7 +76,8 @@ extension World {
     }
   }
 
-  /// Sends a `reconnected` event to each twin whose own link to a peer has come back up.
+  /// Sends a `reconnected` event to each twin (second copy of a replica) whose own link to a peer
+  /// has come back up.
   private mutating func reconnectTwins(since oldLinks: Links, _ traceEvents: inout [TraceEvent]) {
     for replica in machines where hasTwin(replica) {
       for peer in machines

@@ -6,7 +6,8 @@ extension World {
   mutating func broadcast(
     _ message: Message, from: Principal, _ traceEvents: inout [TraceEvent]
   ) {
-    // Only an administrator can change the members, so without one every machine is a recipient.
+    // Only the administrator client can change the membership, so without that client every replica
+    // is a recipient.
     guard case .replica(let sender) = from, byzantineMask == 0, !hasTwins, !links.hasAdministrator
     else {
       for other in broadcastRecipients(to: message, of: from) where .replica(other) != from {
@@ -14,7 +15,8 @@ extension World {
       }
       return
     }
-    // Fast path: without adversaries or twins, messages go straight onto the links.
+    // Fast path: no replica is Byzantine or runs as two copies, so messages go straight onto the
+    // links.
     for index in 0..<links.replicaCount where index != sender.index {
       transmitOne(
         message, from: from, to: .replica(ReplicaID(index)), after: Duration(microseconds: 0),
@@ -22,8 +24,9 @@ extension World {
     }
   }
 
-  /// The recipients of a broadcast: the members that the sender knows, or every machine for an
-  /// EPOCH.
+  /// Returns the recipients of a broadcast: the members that the sender knows.
+  ///
+  /// An EPOCH message, which concerns a membership change, also goes to non-members.
   private func broadcastRecipients(to message: Message, of from: Principal) -> [ReplicaID] {
     if !canChangeMembers || message.kind == .epoch { return machines }
     return switch from {
@@ -55,8 +58,10 @@ extension World {
     transmit(message, from: from, to: to, &traceEvents)
   }
 
-  /// Puts a message on the link to the recipient, or to each reachable copy if the recipient has a
-  /// twin.
+  /// Puts a message on the link to the recipient.
+  ///
+  /// If the recipient runs as two copies, each copy that is connected to the sender gets the
+  /// message.
   mutating func transmit(
     _ message: Message, from: Principal, to: Principal,
     after delay: Duration = Duration(microseconds: 0), _ traceEvents: inout [TraceEvent]
@@ -133,7 +138,8 @@ extension World {
     scheduleDuplicate(envelope, due: now + duplicateLatency, &traceEvents)
   }
 
-  /// Whether the current sender is the replica's twin rather than the original.
+  /// Whether the current sender is the second copy of a replica (its twin) rather than the
+  /// original.
   @inline(__always)
   private func isFromTwin(_ from: Principal) -> Bool {
     guard actsAsTwin, case .replica(let replica) = from else { return false }

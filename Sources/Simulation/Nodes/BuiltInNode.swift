@@ -6,16 +6,16 @@ internal import PBFT
 /// These protocols never truncate their logs, so the methods read part of a log without visiting
 /// all of it.
 protocol BuiltInNode: Node {
-  /// The summary, limited to the last `count` sequence numbers.
+  /// Returns the replica's role and log for display, limited to the last `count` sequence numbers.
   func summary(ofLast count: Int) -> NodeSummary
 
-  /// The summary's row for one sequence number; nil if the log has no entry there.
+  /// Returns the display row for one sequence number; nil if the log has no entry there.
   func row(at n: SequenceNumber) -> NodeSummary.LogRow?
 
   /// Returns the logged batches above sequence number n, in order.
   func loggedBatches(after n: SequenceNumber) -> [(sequence: SequenceNumber, batch: Batch)]
 
-  /// How long the replica currently waits for its leader.
+  /// How long the replica currently waits for its leader before it tries to replace that leader.
   var electionTimeout: Duration { get }
 
   /// Returns the promises and accepted entries that the replica would forget by restarting from
@@ -27,7 +27,7 @@ extension Node {
   /// This node as a VR or Multi-Paxos replica; nil for a custom protocol.
   var builtIn: (any BuiltInNode)? { self as? any BuiltInNode }
 
-  /// The summary, limited to the last `count` sequence numbers.
+  /// Returns the replica's role and log for display, limited to the last `count` sequence numbers.
   func truncatedSummary(ofLast count: Int) -> NodeSummary {
     if let builtIn { return builtIn.summary(ofLast: count) }
     let fullSummary: NodeSummary = portrait
@@ -36,7 +36,7 @@ extension Node {
       numbers: fullSummary.numbers.suffix(count))
   }
 
-  /// The summary's row for one sequence number; nil if the log has no entry there.
+  /// Returns the display row for one sequence number; nil if the log has no entry there.
   func logRow(at n: SequenceNumber) -> NodeSummary.LogRow? {
     if let builtIn { return builtIn.row(at: n) }
     return portrait.numbers.first { $0.sequence == n }

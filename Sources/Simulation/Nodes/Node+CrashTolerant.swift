@@ -14,7 +14,7 @@ extension ViewstampedReplica: Node, BuiltInNode {
       telling: reporting)
   }
 
-  /// The replica's view, and whether its status is normal.
+  /// The replica's view, which counts as active unless the replica is changing views or recovering.
   public var stand: ViewStatus? { ViewStatus(view, isActive: status == .normal) }
 
   /// The replica's current role or status, for display.
@@ -65,7 +65,9 @@ extension PaxosReplica: Node, BuiltInNode {
       telling: reporting)
   }
 
-  /// The promised ballot, which counts as active unless the replica is a candidate.
+  /// The ballot that the replica has promised, reported as its view.
+  ///
+  /// The replica counts as active unless it is a candidate for leader.
   public var stand: ViewStatus? { ViewStatus(promised, isActive: role != .candidate) }
 
   /// A summary of the replica and its whole log, for display.

@@ -1,10 +1,10 @@
 public import PBFT
 
-/// The interface through which a ``World`` drives a replica of a protocol other than PBFT: events
-/// in, effects out.
+/// The interface through which the simulation passes events to a replica of a protocol other than
+/// PBFT, and collects its effects.
 ///
 /// PBFT replicas are stored and called directly, for speed. Other protocols use the same `Message`
-/// type, and may use the existing rules in their results.
+/// type, and may cite the existing `Rule` cases in their verdicts.
 public protocol Node: Equatable, Fingerprintable, Sendable {
   /// The name of the protocol.
   static var protocolName: String { get }
@@ -20,10 +20,11 @@ public protocol Node: Equatable, Fingerprintable, Sendable {
     _ message: Message, over link: Principal, into effects: inout [Effect]
   ) -> RuleResult
 
-  /// Handles any other event and appends the resulting effects.
+  /// Handles an event other than a message, such as a timer expiry, and appends the resulting
+  /// effects.
   mutating func step(_ event: Event, into effects: inout [Effect])
 
-  /// Switches to another signing key of the same owner.
+  /// Replaces the replica's signer with another one for the same replica.
   mutating func use(_ signer: Signer)
 
   /// The settings in force.
@@ -66,7 +67,7 @@ public struct NodeSummary: Hashable, Sendable {
   public let leads: Bool
   /// The name of the replica's role, such as `leader`.
   public let role: String
-  /// The headings of the cells that each row has besides its digest.
+  /// The column headings of the log table, one for each element of a row's `cells`.
   public let columns: [String]
   /// The rows of the sequence numbers in use, in order.
   public let numbers: [LogRow]
@@ -98,6 +99,7 @@ public struct NodeSummary: Hashable, Sendable {
     case empty
     /// The number of votes received, and the number required.
     case tally(have: Int, need: Int)
+    /// The sequence number has reached the stage that the column shows.
     case reached
   }
 }

@@ -1,8 +1,10 @@
 package import PBFT
 
 extension Replica {
-  /// Returns the tentative execution of n that this replica rolled back, until a later view
-  /// proposes n again (§5.1).
+  /// Returns the tentative execution of sequence number n that this replica rolled back, if any
+  /// (§5.1).
+  ///
+  /// Returns nil once n has committed or a later view has proposed n again.
   package func rollback(of n: SequenceNumber) -> TentativeExecution? {
     guard let rolledBack, rolledBack.sequence == n, phase(of: n) < .committed,
       log[n]?.prePrepare?.view ?? rolledBack.view <= rolledBack.view

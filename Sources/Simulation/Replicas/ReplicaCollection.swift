@@ -2,8 +2,8 @@ internal import PBFT
 
 /// Read access to the replicas of a simulation, whatever their protocol.
 ///
-/// The replica arrays of ``World`` conform, rather than their elements, because an array fits in an
-/// existential without boxing and a `Replica` does not.
+/// The arrays of replicas conform to this protocol, not the individual replicas. An array fits in
+/// an existential without boxing, and a `Replica` does not.
 protocol ReplicaCollection {
   /// A proposal in a replica's log, with the phase that it has reached.
   typealias Proposal = (sequence: SequenceNumber, digest: Digest, phase: Phase)
@@ -32,7 +32,9 @@ protocol ReplicaCollection {
   /// Whether a replica removed by reconfiguration is still serving the new members.
   func servesSuccessors(_ replica: ReplicaID) -> Bool
 
-  /// Whether a sequence number has reached a milestone; the protocol is nil for a custom ``Node``.
+  /// Whether a sequence number has reached a given phase, or has been executed, at a replica.
+  ///
+  /// `protocol` is nil for a custom ``Node``.
   func hasReached(
     _ milestone: Milestone, _ n: SequenceNumber, at replica: ReplicaID,
     in protocol: ReplicationProtocol?

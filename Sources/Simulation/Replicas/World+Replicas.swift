@@ -12,7 +12,7 @@ extension World {
   /// Returns the protocol-independent state of a replica, which must be one of ``machines``.
   public func summary(of replica: ReplicaID) -> ReplicaSummary { allReplicas.summary(of: replica) }
 
-  /// The summaries of all machines, in order.
+  /// The protocol-independent state of every replica, including non-members, in order of ID.
   public var summaries: [ReplicaSummary] { machines.map(summary) }
 
   /// Returns the full state of a PBFT replica; nil under another protocol, or if there is no such
@@ -25,7 +25,7 @@ extension World {
   /// active.
   package var highestViews: (requested: View, entered: View?) {
     var statuses: [ViewStatus] = (correct.isEmpty ? machines : correct).compactMap(viewStatus)
-    // Ignore the views of replicas that are not in the current epoch.
+    // Ignore views that belong to a different membership (epoch) than the current one.
     if settings.protocol.hasReconfiguration {
       statuses.removeAll { $0.view.epoch != members.epoch }
     }

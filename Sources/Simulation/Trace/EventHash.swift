@@ -63,7 +63,7 @@ struct EventHash {
 }
 
 extension History {
-  /// The hash of all observable events from the start up to a moment.
+  /// Returns the hash of all observable events from step 0 up to the given branch and step.
   package func eventHash(at moment: Moment) -> UInt64 {
     guard moment.step > 0 else { return 0 }
     let owner: Int = owner(of: moment)

@@ -1,7 +1,8 @@
 public import PBFT
 
 extension TraceEvent.Kind {
-  /// The rule result behind this event, and the kind of message that the rule judged, if any.
+  /// The verdict of the protocol rule that was applied in this event, and the kind of message that
+  /// it checked, if any.
   ///
   /// It is nil for an event that involves no rule.
   public var decision: (result: RuleResult, kind: Message.Kind?)? {
@@ -9,7 +10,8 @@ extension TraceEvent.Kind {
     case .receive(_, let message, _, _, let result): (result, message.kind)
     case .write(_, let record): record.ruleResult.map { ($0, nil) }
     case .timerStopped(let owner, _):
-      // A stopped timer's token is stale, so the timer has no further effect (§4.4).
+      // A stopped timer has no further effect, which counts as `nothing new` under the rule
+      // `timerCurrent` (§4.4).
       (.nothingNew(.timerCurrent, Self.values(of: owner)), nil)
     case .observed(let owner, let observation): observation.decision(at: owner)
     case .ofTwin(let kind): kind.decision
@@ -26,8 +28,8 @@ extension TraceEvent.Kind {
 }
 
 extension Observation {
-  /// Returns the rule result behind this observation, and the kind of message that the rule judged,
-  /// if any.
+  /// Returns the verdict of the protocol rule that led to this observation, and the kind of message
+  /// that it checked, if any.
   fileprivate func decision(at owner: Principal) -> (result: RuleResult, kind: Message.Kind?)? {
     switch self {
     case .judgedLater(let message, let result): (result, message.kind)
@@ -61,14 +63,15 @@ extension Observation {
 }
 
 extension World {
-  /// The number of times that each rule has accepted or rejected, over all recorded trace events.
+  /// The number of times that each protocol rule has given each verdict, over all recorded trace
+  /// events.
   public var coverage: Coverage {
     runRecord.coverages.dropFirst().reduce(runRecord.coverages[0], Coverage.merge)
   }
 
-  /// Adds an event's rule result to the coverage of the replica at which it occurred.
+  /// Counts an event's rule verdict in the statistics of the replica at which the event occurred.
   ///
-  /// Events of clients and twins go into one shared entry.
+  /// Events at clients and at second copies of replicas (twins) go into one shared entry.
   mutating func recordCoverage(_ kind: TraceEvent.Kind) {
     guard let (result, messageKind) = kind.decision else { return }
     var index = links.replicaCount

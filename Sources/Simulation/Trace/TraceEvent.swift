@@ -15,7 +15,7 @@ public struct TraceEvent: Hashable, Sendable {
     self.kind = kind
   }
 
-  /// Why a copy of a message was lost.
+  /// The reason why a message did not reach its recipient.
   public enum Loss: String, Hashable, Sendable {
     /// The user dropped the message with a command.
     case dropped

@@ -21,7 +21,8 @@ public struct Configuration: Hashable, Sendable {
   public var voteWait = Duration(microseconds: 0)
   /// The maximum random extension of a timer, as a percentage of its duration.
   public var timerSpread = 5
-  /// The maximum random offset by which a replica's clock runs ahead, in clusters that use clocks.
+  /// The maximum random offset by which a replica's clock runs ahead of simulated time; used only
+  /// if the settings have a clock bound.
   public var skew = Duration(microseconds: 0)
 
   public init(

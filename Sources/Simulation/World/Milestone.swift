@@ -13,7 +13,7 @@ public enum Milestone: UInt8, Hashable, Comparable, Sendable, CaseIterable {
     `protocol`.phases.compactMap(Milestone.init(reaching:)) + [.executed]
   }
 
-  /// The milestone of reaching a phase; nil for the empty phase.
+  /// Creates the case that corresponds to a protocol phase; nil for `.empty`.
   private init?(reaching phase: Phase) {
     switch phase {
     case .empty: return nil
@@ -55,8 +55,8 @@ extension Milestone {
 }
 
 extension World {
-  /// Whether a sequence number has reached a milestone in a replica's current state, under any
-  /// protocol.
+  /// Whether a sequence number has reached the given phase, or has been executed, in a replica's
+  /// current state, under any protocol.
   public func hasReached(
     _ milestone: Milestone, _ n: SequenceNumber, at replica: ReplicaID
   ) -> Bool {

@@ -1,7 +1,7 @@
 public import PBFT
 
-/// A replica or client whose state can be summarised for a ``SearchKey``, independently of how that
-/// state was reached.
+/// A replica or client whose state can be hashed independently of how it was reached, so that a
+/// search can recognise repeated states.
 public protocol Participant: Hashable, Fingerprintable, Sendable {
   /// A 64-bit hash of all the state that determines the participant's future behaviour.
   var situation: UInt64 { get }
@@ -14,12 +14,12 @@ extension Client: Participant {}
 ///
 /// Copies of the array share every element that has not changed.
 public struct ParticipantArray<Member: Participant>: Sendable {
-  /// A participant, with its cached contribution to the ``SearchKey``.
+  /// A replica or client, with the cached hash of its state that goes into the ``SearchKey``.
   private struct Entry: Sendable {
     var member: Member
     var searchKeyBits: UInt64?
 
-    /// Mutable access, which invalidates the cached contribution to the search key.
+    /// Mutable access to the member, which invalidates the cached hash of its state.
     var mutableMember: Member {
       get { member }
       _modify {
@@ -48,8 +48,8 @@ public struct ParticipantArray<Member: Participant>: Sendable {
     count = members.count
   }
 
-  /// A participant's contribution to the search key, recomputed if the participant has changed
-  /// since the last call.
+  /// Returns the hash of a participant's state for the ``SearchKey``, recomputing it only if the
+  /// participant has changed.
   mutating func searchKeyBits(at index: Int) -> UInt64 {
     // A cache hit does not write, so the entry stays shared. On a miss the entry has just changed
     // and is unshared, so writing copies nothing.

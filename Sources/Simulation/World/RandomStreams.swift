@@ -34,8 +34,8 @@ struct RandomStreams: Hashable, Sendable {
   }
 }
 
-/// A random number stream that records whether it has been drawn from; most simulations never use
-/// it.
+/// A random number stream that records whether it has been drawn from, so that an unused stream can
+/// be left out of the state hash.
 struct TrackedRandomStream: Hashable, Sendable {
   private(set) var source: SplitMix64
   private(set) var hasBeenUsed = false

@@ -14,7 +14,8 @@ struct RunRecord: Equatable, Sendable {
   var acceptedResults: [ChunkedList<String?>]
   /// The rules under which each replica has ever refused a message.
   var refusedRules: [RuleSet]
-  /// The verdict counts of each rule: one entry per replica, then one for all other events.
+  /// How often each protocol rule has given each verdict: one entry per replica, then one for all
+  /// other events.
   var coverages: [Coverage]
   /// The log of sent messages, filled only if the simulation records `.memory`.
   var sent = SentMessageLog()

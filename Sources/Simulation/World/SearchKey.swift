@@ -12,7 +12,8 @@ public struct SearchKey: Hashable, Sendable {
 }
 
 extension World {
-  /// The search key of the current state.
+  /// Returns a hash of the current state by which a search recognises states that it has already
+  /// visited.
   ///
   /// Partial results are cached and shared with copies, so after a step only what has changed is
   /// recomputed.
@@ -27,7 +28,7 @@ extension World {
     return SearchKey(bits: bits.bits)
   }
 
-  /// Adds the crashes, link faults, Byzantine faults and violations to the search key.
+  /// Adds the crashes, link faults, Byzantine faults and violations to the hash of the state.
   private func combineFaults(into bits: inout Fingerprint) {
     for index in crashed.indices where crashed[index] {
       // Only a crashed replica's disk is hashed, because a running replica holds the same data in
@@ -53,7 +54,7 @@ extension World {
 }
 
 extension Envelope {
-  /// The envelope's contribution to the search key: its message, its link and whether it is held.
+  /// A hash of the message, its link and whether it is held, which goes into the ``SearchKey``.
   var searchKeyBits: UInt64 {
     Fingerprint.bits {
       $0.combine(message.searchKey, from, to)

@@ -3,7 +3,7 @@ internal import PBFT
 extension World: Equatable {
   /// Compares all state that a user or a condition can observe, or that affects later steps.
   ///
-  /// The signature scheme is ignored, because a replay uses ideal signatures and sends the same
+  /// The signature scheme is ignored, because a replay uses simulated signatures and sends the same
   /// messages. The reusable buffer of effects is ignored too.
   public static func == (lhs: World, rhs: World) -> Bool {
     // The properties that differ most often are compared first.

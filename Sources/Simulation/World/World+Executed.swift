@@ -1,7 +1,8 @@
 public import PBFT
 
 extension World {
-  /// Whether a client sent this request as a READ, so that no replica need ever execute it.
+  /// Whether a client sent this request as a read-only request (§5.1), which replicas can answer
+  /// without ordering it.
   package func isFastRead(_ name: RequestName) -> Bool {
     settings.hasFastReads && (try? find(name))?.operation.isReadOnly == true
   }

@@ -4,8 +4,9 @@ extension World {
   /// A hash of the current state, including everything that determines future steps.
   ///
   /// Two simulations with equal hashes continue identically, however each reached its state. The
-  /// hash therefore leaves out the step count and records of the past: rule statistics, request
-  /// labels, old requests and results, and the invariant checker's history other than violations.
+  /// hash therefore leaves out the step count and records of the past: rule statistics, the letters
+  /// that label requests, old requests and results, and the invariant checker's history other than
+  /// violations.
   public var stateHash: StateHash {
     var fingerprint = Fingerprint()
     combine(into: &fingerprint)
@@ -41,7 +42,8 @@ extension World {
 
 extension Violation: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
-    // Session files of format 1 hashed view 0 if `takesViewOfDetection` is true, so that is kept.
+    // Hash view 0 for a violation that has no view of its own, so that the hashes in session files
+    // of format 1 stay valid.
     fingerprint.combine(invariant.name, sequence, takesViewOfDetection ? View(0) : view, witnesses)
     fingerprint.combine(request, accepted, window?.low, window?.high)
     if let statement, !fingerprint.usesLegacyLayout { fingerprint.combine(statement.rawValue) }

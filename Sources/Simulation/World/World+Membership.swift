@@ -34,7 +34,7 @@ extension World {
     return settings
   }
 
-  /// The earlier epochs that some correct replica has not yet left.
+  /// The earlier memberships (epochs) that some correct replica still operates under.
   ///
   /// Byzantine members of such an epoch can still mislead that replica.
   public var unfinishedEpochs: [Membership] {

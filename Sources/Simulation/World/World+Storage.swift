@@ -22,8 +22,9 @@ extension World {
 
   /// Restarts a crashed replica with an empty disk, so that it forgets the messages that it sent.
   ///
-  /// In Viewstamped Replication the replica recovers from the others (VRR 4.3) and counts as
-  /// crashed until then. In the other protocols it may contradict its earlier messages.
+  /// In Viewstamped Replication the replica recovers from the others, and counts as crashed until
+  /// then (Viewstamped Replication Revisited, §4.3). In the other protocols it may contradict its
+  /// earlier messages.
   mutating func restartEmpty(_ replica: ReplicaID, _ traceEvents: inout [TraceEvent]) {
     if !settings.protocol.hasRecovery {
       invariantChecker.service.markFaulty(replica, at: now, hasAmnesia: true)
@@ -44,7 +45,8 @@ extension World {
       && disks[replica.index].crashTolerant?.isEmpty == true
   }
 
-  /// Rebuilds a replica from its disk, and reports each earlier commitment that the disk lacks.
+  /// Rebuilds a replica from its disk, and reports each vote or promise that the replica had made
+  /// but the disk lacks.
   ///
   /// Under PBFT the invariant checker also records what the replica sent before the crash.
   private mutating func restore(_ replica: ReplicaID, _ traceEvents: inout [TraceEvent]) {
@@ -61,7 +63,7 @@ extension World {
     let crashedReplica = replicas[replica.index]
     reportForgottenCommitments(disk.durabilityViolations(of: crashedReplica), replica, &traceEvents)
     invariantChecker.recordStatements(of: crashedReplica)
-    // A tentative execution is not on the disk.
+    // A tentative execution is not saved to disk, so the restart rolls it back.
     if let lostExecution = crashedReplica.tentative {
       pendingEffects.append(.observed(.rolledBack(lostExecution)))
     }

@@ -1,14 +1,15 @@
 package import PBFT
 
-/// Fast trial runs on a copy of the simulation, for callers that need only the outcome.
+/// Running a copy of the simulation with minimal recording, for callers that need only the outcome.
 extension World {
   /// The reason why ``processEvents(dueBy:orUntil:maxEvents:)`` stopped.
   package enum StopReason: Sendable {
     case noEventDue, reachedGoal, usedAllEvents
   }
 
-  /// Returns a copy that behaves identically, but uses ideal signatures and records trace events
-  /// only if `condition` needs them.
+  /// Returns a faster copy that behaves identically.
+  ///
+  /// It uses simulated signatures, and records trace events only if `condition` needs them.
   package func trialCopy(for condition: Condition) -> World {
     var copy: World = snapshot
     copy.use(.ideal)
@@ -47,14 +48,17 @@ extension World {
     return event
   }
 
-  /// Whether a message arrives within the longest normal latency; delayed and held ones do not count.
+  /// Whether any in-flight message will arrive within the maximum latency of a fault-free link.
+  ///
+  /// Messages that are held back or delayed for longer do not count.
   package var hasImminentMessage: Bool {
     eventQueue.hasMessage(dueBy: now + configuration.mostLatency + configuration.voteWait)
   }
 }
 
 extension Condition {
-  /// Whether the condition refers to rule results, which are counted from the trace events.
+  /// Whether the condition refers to the verdicts of protocol rules, which are counted from the
+  /// trace events.
   fileprivate var needsTraceEvents: Bool {
     switch self {
     case .refused, .notYet, .nothingNew, .acceptedRule: true

@@ -43,8 +43,8 @@ public struct World: Sendable {
   var actsAsTwin = false
   /// The most recently delivered messages, kept only while trace events are recorded.
   var recentDeliveries = RecentDeliveries()
-  /// The effects that a principal has returned and that are not yet applied; the buffer is reused
-  /// from event to event.
+  /// The effects that a replica or client has produced and that are not yet applied; the buffer is
+  /// reused from event to event.
   var pendingEffects: [Effect] = []
 
   /// The kinds of information that the simulation records in addition to the protocol state.
@@ -121,7 +121,8 @@ public struct World: Sendable {
     activeFaults = Array(repeating: [], count: machines.count)
     clientFaults = Array(repeating: nil, count: clients.count)
     twins = Array(repeating: nil, count: machines.count)
-    // Each replica, twin and client has one timer per name, and the background load has one more.
+    // Each replica, its possible second copy (twin) and each client have one timer per `TimerName`.
+    // The background load has one more.
     eventQueue = EventQueue(
       timers: (2 * machines.count + clients.count) * TimerName.count + 1)
     if settings.clockBound != nil {
@@ -140,8 +141,9 @@ public struct World: Sendable {
     if settings.idleInterval != nil { startIdleTimers() }
   }
 
-  /// Starts the idle timers, because the primary of view 0 is idle before it receives any message.
+  /// Starts the timers that run while no request is pending.
   ///
+  /// The primary of view 0 is idle from the start, before any message could make it set its timer.
   /// In a protocol with heartbeats, the other replicas also start waiting for the first heartbeat.
   private mutating func startIdleTimers() {
     var traceEvents: [TraceEvent] = []
@@ -160,7 +162,7 @@ public struct World: Sendable {
   public internal(set) var settings: Settings
   /// The rules that are switched off now.
   public var rulesOff: RuleSet { settings.rulesOff }
-  /// The members of the latest epoch that a correct replica has begun.
+  /// The latest membership that any correct replica has adopted.
   public var members: Membership { settings.members }
 
   /// The number of members, and the fault and quorum thresholds derived from that number.
@@ -242,7 +244,8 @@ public struct World: Sendable {
 
   /// Makes every replica and client sign with `scheme`.
   ///
-  /// A replay uses the ideal scheme, because the outcome of every verification is already known.
+  /// A replay uses simulated signatures (`.ideal`), because the outcome of every verification is
+  /// already known.
   package mutating func use(_ scheme: Scheme) {
     var configuration = configuration
     configuration.scheme = scheme
