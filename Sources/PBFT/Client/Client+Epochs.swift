@@ -1,6 +1,7 @@
 /// How a client learns the membership after a reconfiguration (not in the paper).
 extension Client {
-  /// Returns a rejection if the reply is not from a member of the client's epoch, otherwise nil.
+  /// Returns a rejection unless the reply belongs to the membership epoch that the client knows and
+  /// comes from one of its members.
   mutating func checkEpoch(of reply: Reply, _ effects: inout [Effect]) -> RuleResult? {
     // In Multi-Paxos, a view's epoch field holds the ballot's round, so the check does not apply.
     if settings.protocol.toleratesOnlyCrashes || isOff(.repliesOfEpoch) { return nil }
@@ -9,7 +10,8 @@ extension Client {
     return .refused(.repliesOfEpoch, Values(.view, reply.view.number, .ownView, view.number))
   }
 
-  /// Requests the epoch proofs from a replica whose reply belongs to a later epoch.
+  /// Asks the sender of a reply for proof of the new membership if the reply comes from a later
+  /// membership epoch.
   private mutating func askForEpoch(of reply: Reply, _ effects: inout [Effect]) {
     // The first replica to reply may be Byzantine and withhold the proof, so after repeated retries
     // the client asks every replier.
@@ -20,7 +22,8 @@ extension Client {
     effects.append(.send(.epoch(proofRequest), to: .replica(reply.replica)))
   }
 
-  /// Handles an EPOCH message by verifying its proofs and advancing one epoch per proof.
+  /// Handles an EPOCH message, which proves reconfigurations, by verifying and adopting each new
+  /// membership in turn.
   mutating func receive(_ message: Epoch, _ effects: inout [Effect]) -> RuleResult {
     let previousEpoch = view.epoch
     for proof in message.proofs where proof.members.epoch == view.epoch + 1 {

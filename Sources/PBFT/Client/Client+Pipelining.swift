@@ -8,8 +8,8 @@ extension Client {
 
   /// Sends further queued requests while an earlier request is outstanding.
   ///
-  /// Replicas store only a client's latest replies, so the client stays within that window of its
-  /// oldest outstanding request.
+  /// Replicas store only a limited number of replies per client, so a new timestamp must exceed the
+  /// oldest outstanding timestamp by less than that number.
   mutating func sendPipelinedRequests(_ effects: inout [Effect]) {
     guard let oldest = outstanding?.timestamp else { return }
     while lastTimestamp.next.number < oldest.number + settings.outstanding, !queue.isEmpty {
@@ -25,7 +25,7 @@ extension Client {
     pipelined.firstIndex { $0.request.timestamp == t }
   }
 
-  /// The replies to any of the outstanding requests.
+  /// The replies received so far for `request`, which must be outstanding.
   subscript(repliesTo request: Request) -> [Reply] {
     @inline(__always) get {
       indexOfPipelined(request.timestamp).map { pipelined[$0].replies } ?? replies

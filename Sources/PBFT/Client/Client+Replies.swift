@@ -1,6 +1,7 @@
 /// Counting replies (§4.1).
 extension Client {
-  /// The replies that count together, and the rule that says how many are needed.
+  /// A set of matching replies, with the rule that determines how many the client needs to accept
+  /// their result.
   public struct ReplyGroup: Hashable, Sendable {
     public let rule: Rule
     public let replies: [Reply]
@@ -62,7 +63,8 @@ extension Client {
       rule: .replyQuorum, replies: matching, requirement: settings.voteRequirement(for: .replies))
   }
 
-  /// Accepts the result of the first of these replies, and sends the next request.
+  /// Accepts the result of `request`, taken from the first matching reply, and sends the next
+  /// queued request.
   mutating func accept(_ matching: [Reply], to request: Request, _ effects: inout [Effect]) {
     let (t, r) = (request.timestamp, matching[0].result)
     if let index = indexOfPipelined(t) {
@@ -71,7 +73,8 @@ extension Client {
       assert(request == outstanding)
       (outstanding, isReading) = (nil, false)
       accepted = ReplyTable.Entry(timestamp: t, result: r)
-      // One of the f + 1 replicas is correct, so the lowest of their views has been reached.
+      // At least one of the f + 1 repliers is correct, so the cluster has reached the lowest view
+      // that they report.
       view = max(view, matching.indices.lazy.map { matching[$0].view }.min() ?? view)
       effects.append(.stopTimer(.retry))
     }

@@ -1,7 +1,10 @@
-/// Counting tentative replies, answers to a READ and digest replies (§5.1).
+/// Reply counting with the optimisations of §5.1: tentative execution, read-only requests and
+/// digest replies.
 extension Client {
-  /// Returns the replies that count together with `reply`; committed, tentative and READ replies
-  /// have different quorum sizes.
+  /// Returns the replies that count towards the same quorum as `reply`.
+  ///
+  /// The quorum size depends on whether the replies are committed, tentative or for a read-only
+  /// request.
   func groupWithOptimisations(of reply: Reply, among received: [Reply]) -> ReplyGroup {
     let matching: [Reply] = received.filter { $0.hasSameResult(as: reply) }
     func group(_ rule: Rule, _ replies: [Reply]) -> ReplyGroup {
@@ -12,7 +15,8 @@ extension Client {
           ? settings.voteRequirement(for: .replies)
           : VoteRequirement(.quorum, in: settings.members.cluster, now: need))
     }
-    // 2f + 1 equal answers (§5.1): one is from a correct replica that executed the last accepted write.
+    // A read-only request needs 2f + 1 matching replies (§5.1), so that at least one comes from a
+    // correct replica that executed the last accepted write.
     if reply.kind == .read {
       return group(.readQuorum, matching.filter { $0.kind == .read && $0.version == reply.version })
     }
@@ -21,8 +25,9 @@ extension Client {
       matching.filter { $0.kind == .committed })
     let tentative: [Reply] = matching.filter { $0.kind == .tentative }
     guard !committed.isEnough, !tentative.isEmpty else { return committed }
-    // 2f + 1 replies (§5.1): the request has prepared at f + 1 correct replicas, so it survives a view
-    // change. That holds only within one view, since two views may have given it two sequence numbers.
+    // 2f + 1 tentative replies show that the request has prepared at f + 1 correct replicas, so it
+    // survives a view change (§5.1). The replies must share a view, because different views may
+    // have given the request different sequence numbers.
     let largestSameViewGroup: [Reply] =
       tentative.map { candidate in tentative.filter { $0.view == candidate.view } }.max {
         $0.count < $1.count
@@ -36,7 +41,8 @@ extension Client {
   mutating func receiveWithOptimisations(
     _ reply: Reply, to request: Request, _ effects: inout [Effect]
   ) -> RuleResult {
-    // A READ and its repetition as an ordered request share a timestamp.
+    // A read-only request keeps its timestamp when it is retried as an ordinary request, so ignore
+    // replies to the other attempt.
     guard (reply.kind == .read) == isReading else {
       return .nothingNew(.readQuorum, Values(.timestamp, reply.timestamp.number))
     }
@@ -65,7 +71,8 @@ extension Client {
     return .repliesCounted(replyGroup)
   }
 
-  /// The agreeing replies, led by one with the full result; nil while the client has only digests.
+  /// Returns the group's replies, starting with a reply that carries the full result, or nil if no
+  /// such reply has arrived.
   private func withFullResult(
     _ quorumGroup: ReplyGroup, to request: Request, _ effects: inout [Effect]
   )
@@ -104,9 +111,11 @@ extension Client {
     isReading ? .read(ReadRequest(request, wantsFullReplies: true)) : .request(request)
   }
 
-  /// Turns a timed-out READ into an ordered request (§5.1), and returns whether it did so.
+  /// Turns a timed-out read-only request into an ordinary request (§5.1), and returns whether it
+  /// did so.
   ///
-  /// If only the full result is missing, the client first asks all replicas for that result.
+  /// If enough digests agree and only the full result is missing, the client first asks all
+  /// replicas for that result.
   mutating func abandonRead(_ request: Request, _ effects: inout [Effect]) -> Bool {
     if retries == 1, digestQuorum(among: replies) != nil {
       effects.append(.broadcast(retransmission(of: request)))

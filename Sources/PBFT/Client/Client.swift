@@ -14,7 +14,7 @@ public struct Client: Hashable, Sendable {
   public private(set) var queue: [Operation] = []
   /// The timestamp of the client's last request.
   public private(set) var lastTimestamp = Timestamp(0)
-  /// The last request that was answered, and its result.
+  /// The timestamp and result of the last request whose result the client accepted.
   public internal(set) var accepted: ReplyTable.Entry?
   /// The view that the client believes to be current.
   public internal(set) var view = View(0)
@@ -23,9 +23,11 @@ public struct Client: Hashable, Sendable {
   private(set) var retryTimerToken = 0
   /// The membership after each reconfiguration whose proof the client has verified, oldest first.
   public internal(set) var epochs: [Membership] = []
-  /// The latest epoch whose proof the client has requested since its last retransmission.
+  /// The latest membership epoch whose proof the client has requested since its last
+  /// retransmission.
   var requestedEpoch = 0
-  /// Whether the outstanding request went out as a READ, and has not been sent for ordering.
+  /// Whether the outstanding request was sent as a read-only request (§5.1) and has not yet been
+  /// retried as an ordinary request.
   public internal(set) var isReading: Bool = false
 
   public init(_ id: ClientID, settings: Settings, signer: Signer) {
@@ -96,9 +98,9 @@ public struct Client: Hashable, Sendable {
     }
   }
 
-  /// Handles a REPLY or EPOCH message and rejects any other kind.
+  /// Handles a REPLY or an EPOCH (reconfiguration proof) message, and rejects any other kind.
   ///
-  /// The message's rule result is returned instead of being appended to `effects`.
+  /// The verdict on the message is returned instead of being appended to `effects`.
   public mutating func receive(_ message: Message, into effects: inout [Effect]) -> RuleResult {
     switch message {
     case .reply(let reply): receive(reply, &effects)

@@ -1,18 +1,22 @@
-/// Keys that let a state-space search recognise equal states reached by different message orders.
+/// State hashes that let a state-space search recognise equal states reached by different message
+/// orders.
 extension Replica {
   /// A 64-bit hash of all state that determines how the replica handles future events.
   ///
-  /// For a timer, the key records only whether it is running. Received messages are hashed as sets,
-  /// and a proof by what it proves rather than by which votes came first. A search computes the key
-  /// after every step, so independent parts are summed, which lets the processor hash them in
-  /// parallel.
+  /// A state-space search uses the hash to detect repeated states. For a timer, it records only
+  /// whether the timer is running. It ignores the order in which messages arrived, and which votes
+  /// make up a proof.
+  ///
+  /// The hash is computed after every step, so independent parts are summed, which lets the
+  /// processor hash them in parallel.
   public var situation: UInt64 {
     var bits = Fingerprint()
     bits.combine(id, settings, view, enteredView)
     bits.combine(lastExecuted, lastAssigned, log.low, log.window)
     bits.combine(state, waiting, Int(epochState.sendersAboveWindow))
     bits.combine(isActive, isBehind, !resendToken.isNil, !idleToken.isNil)
-    // Progress since the resend timer was set resets the count of periods without progress.
+    // The count of resend periods without progress is hashed as 0 if the replica has progressed
+    // since it set the resend timer, because progress resets that count.
     bits.combine(hasProgressed ? 0 : periodsWithoutProgress)
     switch viewChangeTimer?.purpose {
     case nil: bits.combine(0)
@@ -114,7 +118,8 @@ extension ViewChange {
 }
 
 extension NewView {
-  /// A hash of the NEW-VIEW that ignores the order of V but not the order of O.
+  /// A hash of the NEW-VIEW that ignores the order of its VIEW-CHANGEs (V) but not the order of its
+  /// PRE-PREPAREs (O).
   fileprivate var searchKeyBits: UInt64 {
     let viewChangesHash = viewChanges.reduce(0) { $0 &+ $1.searchKeyBits }
     return Fingerprint.bits { $0.combine(view, replica, signature, viewChangesHash, prePrepares) }

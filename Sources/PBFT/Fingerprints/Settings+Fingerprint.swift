@@ -28,8 +28,8 @@ extension Settings: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(cluster, checkpointInterval, logSize, assignAhead, batchSize)
     fingerprint.combine(viewChangeTimeout, clientTimeout, rulesOff, primaries, idleInterval)
-    // Only compatibility with release 0.1 is hashed: release 0.2 hashed nothing here, and its saved
-    // sessions must still verify.
+    // Hash the compatibility setting only if it selects release 0.1. Sessions saved by release 0.2
+    // did not hash that setting, and their fingerprints must still match.
     if compatibility == .first, !fingerprint.usesLegacyLayout {
       fingerprint.combine(Release.first.commit)
     }
@@ -37,7 +37,8 @@ extension Settings: Fingerprintable {
     if outstanding > 1 { fingerprint.combine(outstanding, keepsOrder) }
     if let clockBound { fingerprint.combine(clockBound) }
     if hasOptimisations {
-      // Fast reads imply the reply quorum, whether or not it is set as well.
+      // The read-only optimisation implies `.replyQuorum`, so hash that option as set in either
+      // case.
       let effective: Optimisations = optimisations.union(hasFastReads ? .replyQuorum : [])
       fingerprint.combine("optimisations", Int(effective.rawValue), usesMACs ? keyRefresh : nil)
     }

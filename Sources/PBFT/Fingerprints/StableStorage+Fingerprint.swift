@@ -1,7 +1,8 @@
 extension StableStorage: Fingerprintable {
   public func combine(into fingerprint: inout Fingerprint) {
     fingerprint.combine(view, isActive, viewChange, newView)
-    // Sessions of release 0.2 were hashed with a constant here.
+    // Release 0.2 hashed the constant `View(0)` at this position, and the fingerprints in its saved
+    // sessions must still match.
     fingerprint.combine(fingerprint.usesLegacyLayout ? lastExecutionView : View(0))
     fingerprint.combine(stable, checkpoints, entries)
     if !epochs.isEmpty { fingerprint.combine(epochs) }

@@ -13,7 +13,8 @@ public struct Slot: Hashable, Sendable {
   private(set) var prepareVotes = VoteSet()
   /// The COMMITs of the current view, including the replica's own.
   private(set) var commitVotes = VoteSet()
-  /// The prepared certificate from the latest earlier view in which this slot prepared.
+  /// The prepared certificate saved when the replica last left a view in which this slot had
+  /// prepared.
   ///
   /// The certificate is kept across later views until a stable checkpoint covers the slot (§4.4).
   public internal(set) var certificate: PreparedProof?
@@ -148,7 +149,7 @@ public struct Slot: Hashable, Sendable {
     }
   }
 
-  /// The PREPAREs or the COMMITs.
+  /// The votes of the given round: the slot's PREPAREs or its COMMITs.
   @inline(__always)
   subscript(round: Round) -> VoteSet { round == .prepare ? prepareVotes : commitVotes }
 
@@ -164,7 +165,10 @@ public struct Slot: Hashable, Sendable {
     }
   }
 
-  /// Kept out of line, so that `add` is small enough to be inlined and does not copy the settings.
+  /// Stores a vote without counting it.
+  ///
+  /// This function is never inlined, so that its caller `add` is small enough to be inlined and
+  /// does not copy the settings.
   @inline(never)
   private mutating func append(_ vote: Vote, in round: Round) {
     if round == .prepare { prepareVotes.append(vote) } else { commitVotes.append(vote) }

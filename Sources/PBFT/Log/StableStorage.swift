@@ -3,8 +3,9 @@
 /// A restarted replica is equivalent to a slow replica as long as it remembers everything that it
 /// has sent. Each record is therefore written before the corresponding message is sent.
 public indirect enum StableRecord: Hashable, Sendable {
-  /// A PRE-PREPARE that the replica proposes or votes for (the set Q of TOCS 2002), with its batch
-  /// if known.
+  /// A PRE-PREPARE that the replica proposes or votes for, with its batch if known.
+  ///
+  /// These records form the set Q of the PBFT journal paper (TOCS 2002).
   case prePrepared(PrePrepare, Batch?)
   /// A prepared certificate (an element of the set P), with its batch.
   case prepared(PreparedProof, Batch?)
@@ -22,10 +23,11 @@ public indirect enum StableRecord: Hashable, Sendable {
   case epoch(EpochProof)
   /// A record written by a crash-tolerant (VR or Multi-Paxos) replica.
   case benign(CrashTolerantRecord)
-  /// A batch that the replica executes because f + 1 replicas have reported it in DECIDED messages.
+  /// A batch that the replica executes because f + 1 replicas have forwarded it as committed, in
+  /// DECIDED messages.
   case decided(SequenceNumber, Batch)
 
-  /// The PBFT durability rule that requires this write, if any.
+  /// The rule that requires this record to be written to disk, or nil if no PBFT rule does.
   public var rule: Rule? {
     switch self {
     case .prePrepared: .durablePrePrepared
@@ -38,8 +40,8 @@ public indirect enum StableRecord: Hashable, Sendable {
     }
   }
 
-  /// The result that reports this write under its durability rule, with the record's sequence
-  /// number and view.
+  /// A report that the rule requiring this write was followed, with the record's sequence number
+  /// and view; nil if there is no such rule.
   public var ruleResult: RuleResult? {
     guard let rule else { return nil }
     if let sequence, let view {
@@ -114,7 +116,8 @@ public struct StableStorage: Hashable, Sendable {
   /// The durable state for one sequence number.
   public struct Entry: Hashable, Sendable {
     public let sequence: SequenceNumber
-    /// The PRE-PREPARE accepted in the highest view (part of the set Q of TOCS 2002).
+    /// The PRE-PREPARE accepted in the highest view, which belongs to the set Q of the PBFT journal
+    /// paper (TOCS 2002).
     public internal(set) var accepted: PrePrepare?
     /// The prepared certificate from the highest view (part of the set P).
     public internal(set) var prepared: PreparedProof?
@@ -122,13 +125,16 @@ public struct StableStorage: Hashable, Sendable {
     public internal(set) var committed: Committed?
     /// The batches known for this sequence number.
     public internal(set) var batches: [Batch] = []
-    /// With MACs, the other digests pre-prepared at this sequence number, each with its last view
-    /// (the rest of the set Q).
+    /// The other digests that were pre-prepared at this sequence number, each with the last view in
+    /// which that happened.
+    ///
+    /// Only the view change with MACs needs them, for the set Q of the PBFT journal paper.
     public internal(set) var replacedDigests: [Claims.Entry] = []
-    /// The batch executed because f + 1 replicas reported it in DECIDED messages.
+    /// The batch that was executed because f + 1 replicas forwarded it as committed, in DECIDED
+    /// messages.
     public internal(set) var decided: Batch?
 
-    /// The batch that was executed, however it was decided.
+    /// The executed batch, whether it committed locally or was forwarded by other replicas.
     public var executed: Batch? { committed?.batch ?? decided }
 
     func batch(_ digest: Digest) -> Batch? { batches.first { $0.digest == digest } }
@@ -218,8 +224,8 @@ public struct StableStorage: Hashable, Sendable {
       // Ignore a duplicate proof: both copies of a twin (a Byzantine replica that runs twice) write
       // to the same disk.
       if epochs.last?.members.epoch ?? 0 < proof.members.epoch { epochs.append(proof) }
-      // With the hand-over rules disabled, the replica may already have voted in the new epoch
-      // before it writes the proof.
+      // If the user has disabled reconfiguration rules, the replica may already have voted in the
+      // new membership epoch before it writes the proof.
       guard view.epoch < proof.members.epoch else { return }
       (view, isActive) = (View(0, in: proof.members.epoch), true)
       (viewChange, newView) = (nil, nil)

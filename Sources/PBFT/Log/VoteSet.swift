@@ -1,7 +1,8 @@
 /// The votes of one phase for one sequence number, one per sender, in order of arrival.
 ///
-/// While all votes agree, which is nearly always, each is stored as one bit and a position in the
-/// order, so copying the set copies no array. Votes that differ are stored individually.
+/// While all votes agree, which is nearly always, the set stores only the first vote and the
+/// senders' IDs packed into integers. Copying the set then copies no array. Votes that differ are
+/// stored individually.
 struct VoteSet: Hashable, Sendable {
   private enum Content: Hashable, Sendable {
     case none

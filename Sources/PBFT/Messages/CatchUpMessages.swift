@@ -1,4 +1,5 @@
-/// The messages that a replica still lacks for one sequence number, as reported in its STATUS.
+/// A summary of the messages that a replica holds for one sequence number, from which other
+/// replicas can tell what to resend.
 public struct MissingMessages: Hashable, Sendable {
   public let sequence: SequenceNumber
   /// Whether the sender holds the PRE-PREPARE and its requests.
@@ -29,7 +30,8 @@ public struct Status: Signed {
   /// The missing messages for each logged sequence number that the sender has not committed in its
   /// view.
   public let missing: [MissingMessages]
-  /// The number of resend periods since the sender last made progress.
+  /// The number of times that the sender's resend timer has expired since the sender last made
+  /// progress.
   public let periodsWithoutProgress: Int
   public let replica: ReplicaID
   public let signature: Signature
@@ -51,11 +53,11 @@ public struct Status: Signed {
   }
 }
 
-/// What a FETCH asks for.
+/// The batch or checkpoint state that a FETCH message requests.
 public enum FetchItem: Hashable, Sendable {
-  /// The requests with this digest, ordered at n.
+  /// The batch with the given sequence number and digest.
   case batch(SequenceNumber, Digest)
-  /// The checkpoint of n with this digest.
+  /// The checkpoint state with the given sequence number and digest.
   case state(SequenceNumber, Digest)
 
   public var sequence: SequenceNumber {
@@ -71,7 +73,8 @@ public enum FetchItem: Hashable, Sendable {
   }
 }
 
-/// FETCH: asks one replica for something known only by its digest (§4.3, §4.4).
+/// FETCH: asks a replica for a batch or a checkpoint state that the sender knows only by its digest
+/// (§4.3, §4.4).
 public struct Fetch: Signed {
   public let item: FetchItem
   public let replica: ReplicaID
@@ -84,15 +87,16 @@ public struct Fetch: Signed {
   }
 }
 
-/// DATA: the answer to a FETCH.
+/// DATA: carries the batch or checkpoint state that a FETCH requested.
 ///
-/// It is checked against the digest, so any one replica may send it.
+/// The receiver checks the content against the digest that it requested, so it need not trust the
+/// sender.
 public struct DataMessage: Signed {
   public enum Content: Hashable, Sendable {
     case batch(Batch)
     case state(Snapshot)
 
-    /// The digest computed from what was sent.
+    /// The digest computed from the batch or snapshot itself.
     public var digest: Digest {
       switch self {
       case .batch(let batch): batch.digest

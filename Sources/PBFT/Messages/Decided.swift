@@ -4,7 +4,7 @@
 public struct Decided: Signed {
   public let sequence: SequenceNumber
   public let batch: Batch
-  /// The epoch whose members decided the batch.
+  /// The membership epoch (the period between two reconfigurations) in which the batch committed.
   public let epoch: Int
   public let replica: ReplicaID
   public let signature: Signature

@@ -15,8 +15,9 @@ public struct EpochProof: Hashable, Sendable {
     self.checkpoints = checkpoints
   }
 
-  /// Returns the stable checkpoint at which the epoch begins; `earlier` lists the memberships from
-  /// all earlier reconfigurations.
+  /// Returns the stable checkpoint at which the new membership takes over.
+  ///
+  /// `earlierMemberships` lists the membership after each earlier reconfiguration.
   func startingCheckpoint(after earlier: some Sequence<Membership>) -> StableProof {
     StableProof(
       sequence: members.since, digest: Snapshot.digest(of: service, Array(earlier) + [members]),

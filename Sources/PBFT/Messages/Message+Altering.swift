@@ -20,7 +20,7 @@ extension Message {
     case result(String)
   }
 
-  /// Returns a copy with at most one field changed, re-signed with `key`.
+  /// Returns a copy with at most one field changed, signed again by `signer`.
   ///
   /// The claimed sender stays the same unless it is the changed field. A change to a field that the
   /// message lacks is ignored.
@@ -173,7 +173,7 @@ extension FetchItem {
 }
 
 extension Message.Kind {
-  /// The fields of these messages that can be altered.
+  /// The fields that can be altered in a message of this kind.
   public var fields: [Message.Field] {
     switch self {
     case .request, .read: []

@@ -1,7 +1,9 @@
 /// Which key signs a message, and over which bytes.
 extension Message {
-  /// The epoch whose key must sign the message, or nil for requests and catch-up messages, which
-  /// use the long-term key.
+  /// The membership epoch whose key must sign the message.
+  ///
+  /// The value is nil for messages that use the sender's long-term key, such as requests and
+  /// catch-up messages.
   package var keyEpoch: Int? {
     switch self {
     case .prePrepare, .prepare, .commit, .reply, .viewChange, .newView, .viewChangeAck: view?.epoch
@@ -29,7 +31,8 @@ extension Message {
   /// The number of MACs on the message.
   public var macCount: Int { authenticator.count }
 
-  /// Each MAC on the message and the result of verifying it, whether or not its key is still current.
+  /// Returns each MAC on the message with the result of verifying it, even if the receiver has
+  /// since replaced that MAC's key.
   package func macChecks(in directory: KeyDirectory) -> [MACCheck] {
     guard let content = signedContent else { return [] }
     let client: ClientID? = if case .reply(let reply) = self { reply.client } else { nil }

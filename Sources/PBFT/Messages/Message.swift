@@ -1,9 +1,11 @@
-/// Everything that travels between replicas and clients.
+/// Any message that replicas and clients exchange.
 ///
-/// Every case is boxed: a message is one word, and all copies of a broadcast share its content.
+/// The enum is `indirect`, so a message takes one machine word and all receivers of a broadcast
+/// share its content.
 public indirect enum Message: Hashable, Sendable {
   case request(Request)
-  /// A PRE-PREPARE and, beside it, its requests; nil when only the digest is sent.
+  /// A PRE-PREPARE with its piggybacked batch of requests; the batch is nil when only the digest is
+  /// sent.
   case prePrepare(PrePrepare, Batch?)
   case prepare(Prepare)
   case commit(Commit)
@@ -14,12 +16,16 @@ public indirect enum Message: Hashable, Sendable {
   case status(Status)
   case fetch(Fetch)
   case data(DataMessage)
+  /// Announces the sender's membership epoch, with the proofs of the reconfigurations that led to
+  /// it.
   case epoch(Epoch)
   /// A message between crash-tolerant (VR or Multi-Paxos) replicas.
   case benign(CrashTolerantMessage)
+  /// A read-only request (§5.1).
   case read(ReadRequest)
   case viewChangeAck(ViewChangeAck)
   case newKey(NewKey)
+  /// Forwards a committed batch to a lagging replica (not in the paper).
   case decided(Decided)
 
   /// The kind of message, by the paper's name.

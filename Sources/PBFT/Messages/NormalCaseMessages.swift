@@ -1,6 +1,6 @@
 /// ⟨PRE-PREPARE, v, n, d⟩σp: the primary assigns a sequence number to a batch (§4.2).
 ///
-/// The batch itself travels beside it and is not signed with it: certificates hold only the digest.
+/// The batch is piggybacked and not covered by the signature, so certificates need only its digest.
 public struct PrePrepare: Signed {
   public let view: View
   public let sequence: SequenceNumber
@@ -114,8 +114,8 @@ public struct Checkpoint: Signed {
 }
 
 extension Checkpoint {
-  /// Returns whether the CHECKPOINT belongs to the epoch of `members` and names one of them as its
-  /// sender.
+  /// Returns whether the CHECKPOINT belongs to the epoch of this membership and names one of its
+  /// replicas as the sender.
   package func isVote(of members: Membership) -> Bool {
     epoch == members.epoch && members.contains(replica)
   }

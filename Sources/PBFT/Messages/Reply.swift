@@ -6,7 +6,7 @@ public struct Reply: Signed {
     case committed
     /// The request has only prepared, so its execution may be rolled back.
     case tentative
-    /// The sender answered a READ without ordering it.
+    /// The sender answered a read-only request without ordering it.
     case read
   }
 
@@ -19,12 +19,12 @@ public struct Reply: Signed {
   public let isDigest: Bool
   public let signature: Signature
   public let result: String
-  /// For a READ, the sequence number of the key's last write, or of the last checkpoint if that is
-  /// later.
+  /// For a read-only request, the sequence number of the last write to the key, or of the last
+  /// checkpoint if that is later.
   ///
-  /// Replies must agree on the version, because a key can return to an earlier value. If equal
-  /// results from before and after an intervening write counted together, a later read could return
-  /// that write.
+  /// Matching replies must have the same version, because a key's value can change from A to B and
+  /// back to A. If replies with the first A and the second A counted together, a later read could
+  /// still return B.
   public let version: SequenceNumber
 
   public init(

@@ -2,7 +2,8 @@
 public struct ViewChange: Signed {
   /// The view that its sender wants to enter: *v + 1*.
   public let view: View
-  /// The proofs or claims about the sender's checkpoint and prepared batches.
+  /// The sender's checkpoint and prepared batches: proved by certificates, or merely stated if MACs
+  /// are used.
   public let evidence: Evidence
   public let replica: ReplicaID
   public let signature: Signature
@@ -18,18 +19,19 @@ public struct ViewChange: Signed {
     case claims(Claims)
   }
 
-  /// The proof of the sender's last stable checkpoint, or `.start` if the message carries only
-  /// claims.
+  /// The proof of the sender's last stable checkpoint, or the initial checkpoint if the message
+  /// uses MACs and so carries no proofs.
   public var stable: StableProof {
     if case .proofs(let stable, _) = evidence { stable } else { .start }
   }
 
-  /// *P*, the prepared certificates, or empty if the message carries only claims.
+  /// *P*, the prepared certificates, or empty if the message uses MACs and so carries no proofs.
   public var prepared: [PreparedProof] {
     if case .proofs(_, let prepared) = evidence { prepared } else { [] }
   }
 
-  /// The unproven sets *P*, *Q* and *C* used with MACs, or nil if the message carries proofs.
+  /// The sender's unproven prepared (*P*), pre-prepared (*Q*) and checkpoint (*C*) sets, or nil if
+  /// the message carries proofs.
   public var claims: Claims? {
     if case .claims(let claims) = evidence { claims } else { nil }
   }
@@ -37,7 +39,7 @@ public struct ViewChange: Signed {
   /// *h*, the sender's last stable checkpoint, whether proved or claimed.
   public var low: SequenceNumber { claims?.low ?? stable.sequence }
 
-  /// Creates a VIEW-CHANGE that carries unproven claims, for use with MACs.
+  /// Creates a VIEW-CHANGE for use with MACs, which describes the sender's log without proofs.
   public init(view: View, claims: Claims, replica: ReplicaID, by signer: Signer) {
     self.init(view: view, on: .claims(claims), replica: replica, by: signer)
   }

@@ -66,7 +66,7 @@ extension ReplicationProtocol {
     }
   }
 
-  /// Whether the protocol uses ballots, each made of a round and an owner, instead of views.
+  /// Whether the protocol uses Paxos ballots (a round number and a proposer) instead of views.
   package var hasBallots: Bool {
     switch self {
     case .paxos: true

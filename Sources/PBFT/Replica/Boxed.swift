@@ -1,4 +1,4 @@
-/// A value that starts empty.
+/// A type whose `init()` creates its empty value.
 protocol EmptyByDefault: Hashable, Sendable {
   init()
 }

@@ -1,6 +1,6 @@
-/// The timers of a replica.
+/// The timers of a replica or a client.
 ///
-/// A timer is a delayed event with a token; a stale one is ignored.
+/// Each start of a timer gets a new token, and an expiry with an outdated token is ignored.
 public enum TimerName: UInt8, Hashable, Sendable, CaseIterable {
   /// Expires if a backup waits too long for a request to execute, or for the NEW-VIEW during a view
   /// change (§4.4).
@@ -75,15 +75,16 @@ public enum Phase: UInt8, Hashable, Comparable, Sendable, CaseIterable {
   }
 }
 
-/// The optional observations that a replica reports: effects that only an observer needs.
+/// The kinds of frequent event that a replica reports to observers such as the user interface.
 ///
-/// Rare observations are always reported.
+/// Rare events are always reported.
 public struct ReportingOptions: OptionSet, Hashable, Sendable {
   public let rawValue: UInt8
 
   public init(rawValue: UInt8) { self.rawValue = rawValue }
 
-  /// Reports the intermediate results of protocol rules.
+  /// Reports the results of the intermediate protocol checks that the replica makes while it
+  /// handles an event.
   public static let details = ReportingOptions(rawValue: 1)
   /// Reports each phase that a sequence number reaches, and each executed batch.
   public static let phases = ReportingOptions(rawValue: 2)
@@ -95,10 +96,11 @@ public struct ReportingOptions: OptionSet, Hashable, Sendable {
   public static let everything: ReportingOptions = [.details, .phases, .executions, .writes]
 }
 
-/// An output of a replica or a client: an action for the simulation to perform, or an observation.
+/// An output of a replica or a client: an action for the simulation to perform, or a report for
+/// observers.
 ///
 /// The effects of an event are ordered. The replica performs none of them itself. Large payloads
-/// are boxed, so that an effect is three words.
+/// are boxed, so that an effect takes three machine words.
 public enum Effect: Hashable, Sendable {
   case broadcast(Message)
   case send(Message, to: Principal)
@@ -120,6 +122,7 @@ extension [Effect] {
     append(.observed(observation()))
   }
 
-  /// Reports a rule result other than the one for the message received.
+  /// Reports the result of a protocol check, in addition to the main verdict on the received
+  /// message.
   mutating func report(_ result: RuleResult) { observe(.held(result)) }
 }

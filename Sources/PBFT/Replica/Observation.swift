@@ -7,12 +7,14 @@ public enum Observation: Hashable, Sendable {
   case judged(RuleResult)
   /// The result of handling a message that had been buffered, for example until its view started.
   case judgedLater(Message, RuleResult)
-  /// A rule result other than that of the received message, such as a quorum being reached or a
-  /// timer starting.
+  /// The result of a protocol check other than the main verdict on a received message, such as a
+  /// quorum being reached or a timer starting.
   case held(RuleResult)
-  /// A sequence number reached a phase. The rule result holds the vote count.
+  /// A sequence number reached a phase, such as prepared.
+  ///
+  /// The `RuleResult` holds the number of votes counted.
   case phase(Phase, View, SequenceNumber, Digest, RuleResult)
-  /// A request of the batch at n was executed, or skipped because it had been before.
+  /// A request of the batch at this sequence number was executed, or was skipped as a duplicate.
   case executed(SequenceNumber, index: Int, Request, result: String, skipped: Bool)
   /// The whole batch at n, which may be the null request, has been executed.
   case executedBatch(SequenceNumber, Digest)
@@ -23,7 +25,8 @@ public enum Observation: Hashable, Sendable {
   /// The replica entered this view (`active` is true), or left its previous view and requested this
   /// one.
   indirect case view(View, active: Bool, ViewEntry?)
-  /// The replica or client switched to a new epoch's membership, whether or not it is a member.
+  /// The replica or client adopted the new membership after a reconfiguration, which need not
+  /// include that replica.
   case epoch(Membership)
   /// A client accepted a result from these replicas.
   case accepted(Timestamp, result: String, from: [ReplicaID])
@@ -34,11 +37,11 @@ public enum Observation: Hashable, Sendable {
   indirect case executedTentatively(TentativeExecution)
   /// The replica undid a tentative execution.
   indirect case rolledBack(TentativeExecution)
-  /// The replica answered a READ from its state after this sequence number (§5.1).
+  /// The replica answered a read-only request from its state after this sequence number (§5.1).
   case answeredRead(Request, result: String, after: SequenceNumber)
 
-  /// How a replica entered a view: the NEW-VIEW, and the selection that the replica computed from
-  /// it (§4.4).
+  /// The NEW-VIEW with which a replica entered a view, and the re-proposals that the replica
+  /// computed from it (§4.4).
   public struct ViewEntry: Hashable, Sendable {
     public let newView: NewView
     /// The re-proposals that the replica itself computed from the NEW-VIEW's set V.

@@ -1,4 +1,4 @@
-/// A part of PBFT that a setting has to turn on.
+/// An optional part of PBFT, which is enabled by a setting.
 package enum OptionalFeature: Sendable {
   case macs, keyRefresh, decisionForwarding, tentativeExecution, digestReplies, fastReads
   case replyQuorum, reconfiguration, clocks, severalOutstanding, idleProposals

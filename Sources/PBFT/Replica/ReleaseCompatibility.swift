@@ -1,12 +1,14 @@
-/// An earlier release whose behaviour `compat=` restores, so that its sessions replay as saved.
+/// An earlier release of this program, which the setting `compat=` emulates so that sessions saved
+/// by that release replay unchanged.
 ///
-/// It affects timers and catching up. It never restores a safety defect.
+/// The emulation affects timers and catching up. It never restores a safety defect.
 package enum Release: String, Hashable, Sendable, CaseIterable {
   case first = "0.1"
   case second = "0.2"
   case third = "0.3"
 
-  /// The release's commit, which names it in traces and hashes, and which `compat=` also accepts.
+  /// The release's Git commit hash, which identifies the release in traces and fingerprints, and
+  /// which the setting `compat=` also accepts.
   package var commit: String {
     switch self {
     case .first: "4009fe6"
@@ -16,49 +18,57 @@ package enum Release: String, Hashable, Sendable, CaseIterable {
   }
 }
 
-/// A behaviour that releases up to ``lastRelease`` had.
+/// A behaviour of earlier releases that is emulated to replay their saved sessions.
 package enum EarlierBehaviour: Sendable {
-  /// The timeout doubles with each view since the last execution.
+  /// The view-change timeout doubles for each view since the replica last executed a request.
   case backOffByViews
-  /// Votes above the high watermark do not show a replica that it is behind.
+  /// A replica does not infer from votes above its high watermark that it is behind.
   case ignoringVotesAboveWindow
-  /// A resend timer that the user fires sends nothing if nothing is missing.
+  /// When the user fires the resend timer manually, a replica that is missing no messages sends no
+  /// STATUS.
   case noStatusOnForcedResend
 
-  /// No further STATUS or EPOCH helps a replica or client to catch up across a reconfiguration.
+  /// Replicas and clients send no extra catch-up messages when they have missed a reconfiguration.
   case noRecoveryAcrossEpochs
-  /// A new epoch keeps the last slots of the old one, and fetches its state last.
+  /// After a reconfiguration, a replica keeps the old epoch's last log slots, and resumes work
+  /// before it fetches the new epoch's state.
   case keepingSlotsAcrossEpochs
   /// A new view or a restart cancels the repair of a corrupt state.
   case cancellingStateRepair
-  /// The clock of a committed proposal is checked again.
+  /// A replica checks a proposal's clock reading even if the proposal has already committed.
   case recheckingCommittedClocks
-  /// A request that cannot execute yet runs the timer, and may be proposed for ever or never.
+  /// A request that is blocked by an earlier request of its client still starts the view-change
+  /// timer.
+  ///
+  /// The primary may propose such a request endlessly, or never again.
   case waitingOnUnexecutableRequests
   /// The second copy of a twin (a Byzantine replica that runs twice) ignores healed links, changed
   /// settings and the clock.
   case secondCopyIgnoringChanges
-  /// A cluster of 16 has no administrator.
+  /// A cluster of 16 replicas, the maximum, cannot be reconfigured.
   case fixedClusterOfSixteen
 
   /// A replica that joined a view change does not double its timeout after the first expiry.
   case noBackOffAfterJoining
   /// A replica fetches a request that it already holds.
   case fetchingHeldRequests
-  /// With MACs, a backup that rejects a NEW-VIEW waits for its timer.
+  /// With MACs, a backup that rejects a NEW-VIEW waits for its timer to expire instead of starting
+  /// the next view change at once.
   case waitingAfterWrongNewView
   /// A later VIEW-CHANGE or VIEW-CHANGE-ACK replaces its sender's earlier one, whatever the view.
   case forgettingAcknowledgements
-  /// Keys keep changing while a replica makes no progress.
+  /// A replica keeps refreshing its MAC keys even while it makes no progress.
   case refreshingKeysWhileStalled
-  /// Each step of a recovery waits for the resend timer.
+  /// A lagging replica repeats its catch-up requests only when its resend timer expires.
   case recoveringOnlyByTimer
-  /// A replica that fetches a state asks only one other, however many have failed to answer.
+  /// Each attempt of a state transfer asks only one replica, no matter how many attempts have
+  /// failed.
   case askingOneSourceAtATime
   /// A scenario condition that can never hold under the settings evaluates to false instead of
   /// being an error.
   case acceptingImpossibleConditions
 
+  /// The last release that had this behaviour.
   fileprivate var lastRelease: Release {
     switch self {
     case .backOffByViews, .ignoringVotesAboveWindow, .noStatusOnForcedResend: .first
@@ -75,7 +85,7 @@ package enum EarlierBehaviour: Sendable {
 }
 
 extension Settings {
-  /// Whether `compat=` names a release that had this behaviour.
+  /// Returns whether the settings emulate an earlier release that had this behaviour.
   @inline(__always)
   package func usesLegacy(_ behaviour: EarlierBehaviour) -> Bool {
     switch compatibility {

@@ -1,6 +1,7 @@
 /// Behaviour that occurs only if the user has disabled a rule (not in the paper).
 extension Replica {
-  /// Whether a message of a view that the replica has left counts, because `active` or `same-view` is off.
+  /// Returns whether a message for a view that the replica has left is accepted anyway, because the
+  /// user has disabled the rule `active` or `same-view`.
   @inline(__always)
   func disabledRuleAdmits(_ v: View) -> Bool {
     guard satisfies(.active, isActive) else { return false }

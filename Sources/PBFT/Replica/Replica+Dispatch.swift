@@ -26,7 +26,8 @@ extension Replica {
     return effects
   }
 
-  /// Handles a message, and returns the result instead of adding it to the effects.
+  /// Handles a message, and returns the verdict on it instead of appending that verdict to
+  /// `effects`.
   public mutating func receive(
     _ message: Message, over link: Principal, into effects: inout [Effect]
   ) -> RuleResult {
@@ -79,9 +80,10 @@ extension Replica {
     }
   }
 
-  /// Whether a message is a vote that a member has signed, in a cluster whose members have never changed.
+  /// Returns whether a message is a PRE-PREPARE, PREPARE or COMMIT signed by a member of a cluster
+  /// that has never been reconfigured.
   ///
-  /// Nearly all messages are, and they need no further check of their sender.
+  /// This is the fast path: nearly all messages qualify, and need no further check of their sender.
   @inline(__always)
   private func isVoteSignedByMember(_ message: Message) -> Bool {
     let (sender, signature): (ReplicaID, Signature)
@@ -95,7 +97,9 @@ extension Replica {
       && !settings.usesMACs
   }
 
-  /// Returns the result for a message that must not reach its handler, and nil for any other.
+  /// Checks a message's sender, authentication and membership epoch.
+  ///
+  /// Returns nil if the message may go to its handler, and otherwise the reason why not.
   @inline(never)
   private mutating func checkSender(of message: Message, link: Principal, _ effects: inout [Effect])
     -> RuleResult?
@@ -118,7 +122,8 @@ extension Replica {
     }
   }
 
-  /// Handles a message that was held back, and reports the verdict before the effects that follow.
+  /// Handles a previously buffered message, and inserts the verdict on it ahead of the effects that
+  /// it causes.
   mutating func processDeferred(
     _ message: Message, _ effects: inout [Effect],
     by handle: (inout Replica, inout [Effect]) -> RuleResult

@@ -1,7 +1,7 @@
-/// How a handler applies a rule and reports what it did.
+/// Helpers with which the message handlers apply protocol rules and report their results.
 ///
-/// The user can disable rules to see what breaks. To read a handler as the paper has it, take every rule
-/// to be on and skip the reports, which change no state.
+/// The user can disable rules to see what breaks. To compare a handler with the paper, assume that
+/// every rule is enabled and ignore the reporting calls, which change no state.
 extension Replica {
   @inline(__always)
   func isOn(_ rule: Rule) -> Bool { !isOff(rule) }
@@ -56,7 +56,8 @@ extension Replica {
       .view(view, active: true, Observation.ViewEntry(newView: newView, selection: selection)))
   }
 
-  /// Whether the primary has proposed a request that it has just received, and otherwise why not.
+  /// Returns a result that states whether the primary has proposed a newly received request and, if
+  /// not, why.
   @inline(__always)
   func resultOfProposing(_ request: Request) -> RuleResult {
     guard isOn(.requestAtPrimary) else { return .notProposed(lastAssigned: lastAssigned) }

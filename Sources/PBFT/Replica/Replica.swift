@@ -9,7 +9,7 @@ public struct Replica: Hashable, Sendable {
   public internal(set) var settings: Settings
   /// The replica's private keys.
   public internal(set) var signer: Signer
-  /// The optional observations that the replica adds to its effects.
+  /// The kinds of event that the replica reports to observers through its effects.
   public package(set) var reporting: ReportingOptions
 
   /// The view, log, CHECKPOINTs and VIEW-CHANGEs (§4.2), grouped because a reconfiguration replaces
@@ -32,8 +32,9 @@ public struct Replica: Hashable, Sendable {
 
   /// Messages of views not yet entered, in order of arrival.
   public internal(set) var bufferedMessages: [Message] = []
-  /// The last view in which the replica executed a new request; release 0.1 computes its back-off
-  /// from this view.
+  /// The last view in which the replica executed a new request.
+  ///
+  /// When release 0.1 is emulated, the view-change timeout doubles for each later view.
   var lastExecutionView: View = View(0)
 
   /// The state transfer in progress, if any.
@@ -42,21 +43,23 @@ public struct Replica: Hashable, Sendable {
   public internal(set) var viewChangeTimer: RunningTimer?
   /// The proof of each reconfiguration up to the current epoch, oldest first.
   public internal(set) var epochProofs: [EpochProof] = []
-  /// The current epoch's last sequence number, or `Int.max` if no reconfiguration is pending.
+  /// The last sequence number before a pending reconfiguration takes effect, or `Int.max` if none
+  /// is pending.
   var epochEnd = SequenceNumber(.max)
-  /// The replica's local clock in milliseconds, which the simulation advances if clock agreement is
-  /// on.
+  /// The replica's local clock in milliseconds, which the simulation advances only if proposals
+  /// carry clock readings.
   public var clock = 0
   var resendToken: Int?
   /// The token of the primary's idle timer, or nil if the timer is not running.
   var idleToken: Int?
   var progressAtResendTimerStart = ProgressMarker()
-  /// Whether the replica has seen evidence that it missed messages, and so should send a STATUS.
+  /// Whether the replica has seen evidence that it missed messages, and so should ask for
+  /// retransmissions.
   var isBehind = false
   /// Whether the replica has ever requested missed messages; tracked only in a reconfigurable
   /// cluster.
   var hasRequestedCatchUp: Bool = false
-  /// How many resend periods have passed without progress.
+  /// The number of times that the resend timer has expired since the replica last made progress.
   var periodsWithoutProgress = 0
   var lastTimerToken = 0
   var keys: Boxed<KeyRefreshState> = .empty
@@ -131,7 +134,8 @@ public struct Replica: Hashable, Sendable {
     var low = SequenceNumber.zero
   }
 
-  /// The token of a timer that the user fires manually.
+  /// The special token of a timer expiry that the user triggers manually, which is never treated as
+  /// stale.
   public static let forcedToken = -1
 
   public init(
@@ -183,7 +187,8 @@ public struct Replica: Hashable, Sendable {
     return lastTimerToken
   }
 
-  /// Whether a timer that fires is the one that is running, or was fired by the user.
+  /// Returns whether an expiry with this token is valid: it belongs to the running timer, or the
+  /// user triggered it.
   func isCurrentTimer(_ token: Int, running: Int?) -> Bool {
     satisfies(.timerCurrent, token == running || token == Self.forcedToken)
   }

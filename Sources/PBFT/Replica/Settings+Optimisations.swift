@@ -40,7 +40,9 @@ extension Settings {
     set { optimisations.set(.fastReads, to: newValue) }
   }
 
-  /// Whether a client waits for 2f + 1 equal replies instead of f + 1; fast reads imply it.
+  /// Whether a client is set to wait for 2f + 1 matching replies instead of f + 1.
+  ///
+  /// With ``hasFastReads``, the client does so regardless of this setting.
   public var waitsForReplyQuorum: Bool {
     @inline(__always) get { optimisations.contains(.replyQuorum) }
     set { optimisations.set(.replyQuorum, to: newValue) }
@@ -62,17 +64,21 @@ extension Settings {
 
   /// Whether every request needs 2f + 1 replies.
   ///
-  /// Fast reads depend on it: a read's quorum must include a correct replica that executed each accepted write.
+  /// The read-only optimisation requires this, so that every read quorum includes a correct replica
+  /// that has executed each accepted write.
   public var needsReplyQuorum: Bool { waitsForReplyQuorum || hasFastReads }
 
-  /// Whether replicas send DECIDED to a replica that lags.
+  /// Whether replicas forward committed batches, in DECIDED messages, to a replica that lags.
   ///
-  /// Votes with MACs cannot be forwarded, and 2f + 1 replies may need a replica that has left the view.
+  /// This is needed with MACs, because other replicas' votes cannot be forwarded. It is also needed
+  /// if clients wait for 2f + 1 replies, because one may have to come from a replica that has left
+  /// the view.
   public var forwardsDecisions: Bool { @inline(__always) get { usesMACs || needsReplyQuorum } }
 
-  /// The replica that sends the full result of a request under digest replies.
+  /// Returns the replica that sends a request's full result while the others send only its digest.
   ///
-  /// The client designates it (§5.1), here by its choice of timestamp, so that the replicas take turns.
+  /// In §5.1 the client designates that replica. Here it follows from the request's timestamp, so
+  /// that the replicas take turns.
   public func replier(for timestamp: Timestamp, of client: ClientID) -> ReplicaID {
     let replicas: [ReplicaID] = members.replicas
     let turn: UInt = timestamp.number.magnitude + UInt(client.index)

@@ -31,11 +31,12 @@ public struct Settings: Hashable, Sendable {
   /// Whether a client's outstanding requests execute in timestamp order rather than in any order.
   public var keepsOrder = true
   /// The largest allowed difference between a proposal's clock reading and a backup's clock, or nil
-  /// if clock agreement is off.
+  /// if proposals carry no clock reading.
   public var clockBound: Duration?
-  /// Which of MACs and the optimisations of section 5 are on.
+  /// The enabled optimisations of §5, including MACs.
   var optimisations: Optimisations = []
-  /// How long a replica uses its MAC keys before it sends a NEW-KEY; nil if only after a restart.
+  /// How long a replica uses its MAC keys before it replaces them, or nil if it replaces them only
+  /// after a restart.
   public var keyRefresh: Duration? = Settings.defaultKeyRefresh
   /// The earlier release whose timer and catch-up behaviour is emulated, if any.
   package var compatibility: Release?
@@ -68,10 +69,11 @@ public struct Settings: Hashable, Sendable {
     needs = Thresholds(cluster, without: rulesOff)
   }
 
-  /// The settings for a protocol, with the given cluster or the smallest that tolerates one fault.
+  /// Creates the settings for a protocol, with the given cluster or the smallest that tolerates one
+  /// fault.
   ///
-  /// Neither the VR nor the Multi-Paxos paper signs messages: they assume that the network
-  /// identifies the sender (VRR 2.1), so the rule `authentic` is off.
+  /// For VR and Multi-Paxos, the signature check (the rule `authentic`) is off, because they assume
+  /// that the network identifies the sender (VR Revisited §2.1).
   public init(of protocol: ReplicationProtocol, cluster: Cluster? = nil) {
     self.init(
       cluster: cluster ?? `protocol`.smallestCluster,
@@ -103,9 +105,10 @@ public struct Settings: Hashable, Sendable {
     needs = Thresholds(members.cluster, without: rulesOff)
   }
 
-  /// Whether an administrator can change the members.
+  /// Whether an administrator can change the cluster's membership.
   ///
-  /// That takes a spare machine, except in a cluster of 16, which has no room for one and can shrink.
+  /// This requires a spare machine that could join. A cluster of the maximum size, 16, can have no
+  /// spare but may still shrink.
   public var isReconfigurable: Bool {
     @inline(__always) get {
       spare > 0
@@ -120,10 +123,10 @@ public struct Settings: Hashable, Sendable {
   /// Switches to a membership, which determines the vote thresholds and the primaries.
   package mutating func adopt(_ members: Membership) { self.members = members }
 
-  /// The total number of machines: the initial members plus the spares.
+  /// The total number of machines: the initial members plus the spare machines that may join later.
   public var machineCount: Int { cluster.replicaCount + spare }
 
-  /// Every machine, in order.
+  /// The IDs of all machines, including spare machines that may join later, in ascending order.
   var machines: [ReplicaID] { (0..<machineCount).map { ReplicaID($0) } }
 
   /// Returns the primary of a view (§4), which is defined for any view number that a message may
@@ -213,7 +216,8 @@ public struct Settings: Hashable, Sendable {
     return nil
   }
 
-  /// The conflict among these settings under VR or Multi-Paxos, if there is one.
+  /// An error message for the first setting that is invalid under VR or Multi-Paxos, or nil if all
+  /// are valid.
   private var crashTolerantProblem: String? {
     if let timeoutProblem { return timeoutProblem }
     if let heartbeat, heartbeat < .milliseconds(1) {

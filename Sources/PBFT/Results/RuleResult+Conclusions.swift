@@ -1,17 +1,16 @@
-/// The results that one rule result implies for related rules.
+/// Deriving, from the result of one protocol rule, the results of related rules.
 extension RuleResult {
-  /// Calls `report` with this result and then with each result that it implies, all with the same
-  /// values.
+  /// Calls `report` with this result and then with each result that it implies for another rule,
+  /// all with the same values.
   ///
-  /// For example, counting the second of three required COMMITs implies "not yet" for the rules
-  /// `committed` and `quorum`. A vote or reply that falls short of its threshold is reported under
-  /// the rule that is still waiting.
+  /// For example, counting the second of three required COMMITs implies the verdict "not yet" for
+  /// the rules `committed` and `quorum`.
   public func conclusions(of kind: Message.Kind? = nil, _ report: (RuleResult) -> Void) {
     let isAccepted = verdict == .accepted
     let have = values[.have] ?? 0
     let isEnough = have >= values[.need] ?? 0
-    // An unsatisfied implied rule inherits a rejected or ignored verdict, and otherwise gets "not
-    // yet".
+    // If an implied rule is not satisfied, its verdict is "not yet", unless this result was
+    // rejected or ignored, in which case it gets the same verdict.
     let unsatisfiedVerdict = verdict == .refused || verdict == .nothingNew ? verdict : .notYet
     func reportImplied(_ rule: Rule, _ isSatisfied: Bool) {
       report(RuleResult(rule, isSatisfied ? .accepted : unsatisfiedVerdict, values))

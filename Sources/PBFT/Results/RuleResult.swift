@@ -34,12 +34,12 @@ public enum Verdict: UInt8, Hashable, Sendable {
   }
 }
 
-/// The name of a value in a rule result.
+/// The label of a number that is reported with the result of a protocol rule.
 public enum Quantity: UInt8, Hashable, Sendable {
   case none
-  /// The message's sequence number *n*, and the replica's watermarks *h* and *H*.
+  /// The message's sequence number *n*, and the replica's low and high watermarks *h* and *H*.
   case n, low, high
-  /// The view of the message, and the replica's own.
+  /// The view of the message, and the view of the replica that received it.
   case view, ownView
   /// The actual count and the required count, usually of votes.
   case have, need
@@ -63,7 +63,8 @@ public enum Quantity: UInt8, Hashable, Sendable {
   case clock, ownClock
 }
 
-/// Up to four named values on which a rule result is based.
+/// Up to four labelled numbers, such as a sequence number or a vote count, that explain the result
+/// of a protocol rule.
 public struct Values: Hashable, Sendable {
   private var numbers: (Int, Int, Int, Int) = (0, 0, 0, 0)
   private var names: (Quantity, Quantity, Quantity, Quantity) = (.none, .none, .none, .none)

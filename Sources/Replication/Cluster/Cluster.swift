@@ -29,8 +29,9 @@ public struct Cluster: Hashable, Sendable {
     }
   }
 
-  /// Creates the cluster of an epoch, which can have fewer than 4 members only if the rule
-  /// `least-members` is disabled.
+  /// Creates the cluster of an epoch (the period between two reconfigurations).
+  ///
+  /// It can have fewer than 4 members only if the rule `least-members` is disabled.
   init(memberCount: Int) {
     precondition(
       (1...16).contains(memberCount), "an epoch has up to 16 members, got \(memberCount)")
@@ -83,8 +84,8 @@ public struct Cluster: Hashable, Sendable {
 
   /// Returns how many faulty replicas are tolerated in total, given how many are Byzantine.
   ///
-  /// The result is *f* if too many are Byzantine, and otherwise as many replicas as a quorum can do
-  /// without.
+  /// The result is the number of replicas that can fail while a quorum remains, or *f* if too many
+  /// are Byzantine.
   public func toleratedFaults(byzantineCount: Int) -> Int {
     byzantineCount > byzantineFaultsTolerated ? faultsTolerated : blockingSetSize - 1
   }
@@ -93,6 +94,6 @@ public struct Cluster: Hashable, Sendable {
   /// protocol.
   @inlinable public var weakQuorum: Int { byzantineFaultsTolerated + 1 }
 
-  /// The replicas in order.
+  /// The IDs of all replicas, in ascending order.
   public var replicas: [ReplicaID] { (0..<replicaCount).map { ReplicaID($0) } }
 }

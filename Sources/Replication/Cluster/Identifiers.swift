@@ -18,7 +18,8 @@ public struct ReplicaID: Hashable, Comparable, Sendable, CustomStringConvertible
 
 /// One of the clients *c*, written by name: `alice`, `bob`, ….
 public struct ClientID: Hashable, Comparable, Sendable, CustomStringConvertible {
-  /// The client's zero-based number, with the top bit set for the administrator.
+  /// The client's zero-based number, with the top bit set for the administrator, the client that
+  /// may reconfigure the cluster.
   public let number: UInt8
 
   public init(_ number: Int) {
@@ -35,7 +36,9 @@ public struct ClientID: Hashable, Comparable, Sendable, CustomStringConvertible 
   /// Whether this client may change the cluster's membership.
   public var isAdministrator: Bool { number & 0x80 != 0 }
 
-  /// The client's index without the administrator bit, which alone determines equality and order.
+  /// The client's number without the top bit, which marks the administrator.
+  ///
+  /// Equality and order depend only on this index.
   @inlinable public var index: Int { Int(number & 0x7F) }
 
   /// The clients' names, by client index.

@@ -1,9 +1,13 @@
-/// A list that changes near its end and shares its older parts with its copies.
+/// A list that is modified mostly near its end, and whose copies share the storage of older
+/// elements.
 ///
-/// A history keeps many copies of each log. Changing a copy of an array copies all of it; changing a copy of this
-/// list copies one chunk, one group of chunks and the list of groups.
+/// The simulation's history keeps many copies of each log. Changing a copy of an array copies the
+/// whole array. Changing a copy of this list copies only one chunk, one group of chunks and the
+/// list of groups.
 @usableFromInline package struct SharedList<Element: Sendable>: Sendable {
-  /// Groups of chunks of elements; all are full but the last, and none is empty.
+  /// The elements, split into chunks that are collected in groups.
+  ///
+  /// Only the last group and its last chunk can be partly filled, and none is empty.
   @usableFromInline var groups: [[[Element]]] = []
   @usableFromInline var length: Int = 0
   @inlinable static var chunkSize: Int { 32 }
@@ -27,7 +31,7 @@
     length += 1
   }
 
-  /// Takes time in proportion to the number of elements after `index`.
+  /// Inserts an element, in time proportional to the number of elements after `index`.
   @inlinable package mutating func insert(_ element: Element, at index: Int) {
     append(element)
     for position in (index..<length - 1).reversed() { swapAt(position, position + 1) }
@@ -73,9 +77,12 @@ extension SharedList: Fingerprintable where Element: Fingerprintable {
 }
 
 extension SharedList<AcceptedEntry> {
-  /// The index of the first entry at or above n, in a log that is in order and may have gaps.
+  /// Returns the index of the first entry whose sequence number is at least n.
+  ///
+  /// The log must be sorted, but may have gaps.
   package func firstIndex(from n: SequenceNumber) -> Int {
-    // No entry has a sequence number below its position, so the search can start there.
+    // An entry's sequence number is never below its index, so the backward search can start at
+    // index n.
     self[..<Swift.min(Swift.max(n.number, 0), count)].lastIndex { $0.sequence < n }.map { $0 + 1 }
       ?? 0
   }

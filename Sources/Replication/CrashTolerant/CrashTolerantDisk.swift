@@ -6,10 +6,10 @@ public enum CrashTolerantRecord: Hashable, Sendable {
   case entry(AcceptedEntry)
   /// The log is truncated after this sequence number.
   case end(SequenceNumber)
-  /// The replica has entered a view or promised a ballot.
+  /// The replica has entered a view (VR) or promised a ballot (Multi-Paxos).
   ///
-  /// `lastNormal`, its last view with normal status, shows how recent its log is (VR Revisited
-  /// §4.2).
+  /// `lastNormal` is the last view in which the replica was in normal operation, and shows how
+  /// recent its log is (VR Revisited §4.2).
   case view(View, isNormal: Bool, lastNormal: View)
   /// The replica has executed up to this sequence number.
   case executed(SequenceNumber)
@@ -48,7 +48,7 @@ public enum CrashTolerantRecord: Hashable, Sendable {
 /// ``CrashTolerantRecord`` written to it.
 public struct CrashTolerantDisk: Hashable, Sendable {
   public private(set) var view = View(0)
-  /// Whether the replica's status in `view` is VR's "normal".
+  /// Whether the replica is in normal operation in `view`, rather than changing view or recovering.
   public private(set) var isNormal = true
   /// The last view in which the replica's status was "normal".
   public private(set) var lastNormal = View(0)
@@ -81,8 +81,8 @@ public struct CrashTolerantDisk: Hashable, Sendable {
   /// Returns what survives a disk loss: the recovery count and, if `keepingView` is set, the
   /// highest view entered.
   ///
-  /// Each takes eight bytes. VR Revisited §4.3 keeps the count, and the 1988 VR paper keeps the
-  /// view.
+  /// Each of the two values needs only eight bytes of storage. VR Revisited §4.3 keeps the count,
+  /// and the 1988 VR paper keeps the view.
   public func afterDataLoss(keepingView: Bool) -> CrashTolerantDisk {
     var wipedDisk = CrashTolerantDisk()
     wipedDisk.isEmpty = true

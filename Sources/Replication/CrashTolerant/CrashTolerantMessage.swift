@@ -1,14 +1,14 @@
-/// A message of Viewstamped Replication (VRR) or Multi-Paxos, whose replicas trust one another.
+/// A message of Viewstamped Replication (VR) or Multi-Paxos, whose replicas trust one another.
 ///
-/// Neither paper signs messages. The signature only records whose key the sender held. Only the
-/// rule `authentic` reads it, and that rule is off under these protocols unless the user turns it
-/// on.
+/// Neither protocol signs messages, so `signature` only records the true sender. Only the rule
+/// `authentic` checks that field, and the rule is off by default under these protocols.
 public struct CrashTolerantMessage: Hashable, Sendable {
   /// *i*, the claimed sender.
   public let replica: ReplicaID
   /// The view *v*, or in Multi-Paxos the ballot *b*.
   ///
-  /// A ballot stores its round in the view's epoch field: `1.2` is the second round of R2.
+  /// A ballot is written round.proposer: `1.2` is round 1 of replica R2. The zero-based round is
+  /// stored in `View.epoch`.
   public let view: View
   public let content: Content
   public let signature: Signature
@@ -22,20 +22,21 @@ public struct CrashTolerantMessage: Hashable, Sendable {
 
   public enum Content: Hashable, Sendable {
     // Viewstamped Replication (VR Revisited §4.1 to §4.3, §5.2)
-    /// ⟨PREPARE, v, m, n, k⟩: the primary has put m at n, and has executed up to k.
+    /// ⟨PREPARE, v, m, n, k⟩: the primary has assigned sequence number n to batch m, and has
+    /// executed up to sequence number k.
     case prepare(Batch, SequenceNumber, committed: SequenceNumber)
     /// ⟨PREPARE-OK, v, n, i⟩: the sender's log holds every entry up to n.
     case prepareOk(SequenceNumber)
-    /// ⟨START-VIEW-CHANGE, v, i⟩
+    /// ⟨START-VIEW-CHANGE, v, i⟩: the sender has begun the change to view v.
     case startViewChange
     /// ⟨DO-VIEW-CHANGE, v, l, v', n, k, i⟩: the sender's whole log, and the last view in which its
     /// status was normal.
     case doViewChange(ViewLog, lastNormal: View)
-    /// ⟨START-VIEW, v, l, n, k⟩
+    /// ⟨START-VIEW, v, l, n, k⟩: the new primary announces view v and its log.
     case startView(ViewLog)
     /// ⟨GET-STATE, v, n', i⟩: requests the log entries after n'.
     case getState(after: SequenceNumber)
-    /// ⟨NEW-STATE, v, l, n, k⟩
+    /// ⟨NEW-STATE, v, l, n, k⟩: answers GET-STATE with the requested log entries.
     case newState(ViewLog)
     /// ⟨RECOVERY, i, x⟩: starts a recovery.
     ///
@@ -49,9 +50,11 @@ public struct CrashTolerantMessage: Hashable, Sendable {
     case ask(from: SequenceNumber)
     /// PROMISE(b), phase 1b: the entries that the sender has accepted, each with its ballot.
     case promise([AcceptedEntry])
-    /// ACCEPT(b, n, m), phase 2a; the leader has executed up to k.
+    /// ACCEPT(b, n, m), phase 2a: the leader proposes batch m for sequence number n, and has
+    /// executed up to `committed`.
     case accept(Batch, SequenceNumber, committed: SequenceNumber)
-    /// ACCEPTED(b, n), phase 2b.
+    /// ACCEPTED(b, n), phase 2b: the sender has accepted the proposal for sequence number n in
+    /// ballot b.
     case accepted(SequenceNumber)
     /// NACK(b): rejects a message because the sender has already promised ballot b.
     case nack

@@ -26,8 +26,9 @@ public struct Fingerprint: Hashable, Sendable {
     return source.next()
   }
 
-  /// Returns the bits of a separate fingerprint, so that the hashes of unordered parts can be
-  /// summed.
+  /// Returns the hash of the values that `combine` adds to a new fingerprint.
+  ///
+  /// Summing such hashes gives a hash that does not depend on order.
   @inlinable public static func bits(of combine: (inout Fingerprint) -> Void) -> UInt64 {
     var fingerprint = Fingerprint()
     combine(&fingerprint)
@@ -35,7 +36,9 @@ public struct Fingerprint: Hashable, Sendable {
   }
 }
 
-/// A value whose every part can be combined into a fingerprint: equal values combine equally.
+/// A value that can be hashed into a ``Fingerprint``.
+///
+/// Equal values must produce equal fingerprints.
 public protocol Fingerprintable {
   func combine(into fingerprint: inout Fingerprint)
 }

@@ -70,9 +70,10 @@ public struct Request: Hashable, Sendable, CustomStringConvertible {
   public func hash(into hasher: inout Hasher) { hasher.combine(digest.first) }
 }
 
-/// The requests *m* that one sequence number orders, in the order of their execution.
+/// The requests *m* that share one sequence number, in execution order.
 ///
-/// Its digest is computed from the requests when it is made, so *d = D(m)* can be checked by comparing.
+/// The digest is computed when the batch is created, so checking *d = D(m)* takes only a
+/// comparison.
 public struct Batch: Hashable, Sendable {
   /// The batch's storage, shared by all messages and log slots that hold the batch.
   @usableFromInline final class Content: Sendable {
@@ -94,8 +95,8 @@ public struct Batch: Hashable, Sendable {
   @inlinable public var requests: [Request] { content.requests }
   /// The batch's digest D(m), computed over the digests of its requests.
   @inlinable public var digest: Digest { content.digest }
-  /// The primary's clock reading in milliseconds, or nil unless replicas agree on a clock value for
-  /// each batch.
+  /// The primary's clock reading in milliseconds, or nil if the cluster is not set to agree on a
+  /// clock value for each batch.
   @inlinable public var clock: Int? { content.clock }
 
   public init(_ requests: [Request], clock: Int? = nil) { content = Content(requests, clock) }

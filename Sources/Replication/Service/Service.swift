@@ -2,9 +2,11 @@
 public enum Operation: Hashable, Sendable, CustomStringConvertible {
   /// Sets a key; the result is the former value.
   case put(key: String, value: String)
-  /// Adds to a number (a missing or unreadable one is 0); the result is the sum.
+  /// Adds `amount` to a key's value, which counts as 0 if it is missing or not an integer; the
+  /// result is the sum.
   case add(key: String, amount: Int)
-  /// Appends to a text; the result is the new text, so that the order of execution can be seen.
+  /// Appends text to a key's value; the result is the new value, which reveals the order of
+  /// execution.
   case append(key: String, value: String)
   /// Reads a key.
   case get(key: String)
@@ -54,7 +56,9 @@ public struct KeyValueStore: Hashable, Sendable {
   /// The entries, sorted by key so that equal states encode to equal bytes.
   public private(set) var entries: [Entry] = []
 
-  /// The longest value a key may grow to, in UTF-8 bytes; `append` keeps the end of it.
+  /// The maximum length of a stored value, in UTF-8 bytes.
+  ///
+  /// If `append` exceeds this length, the start of the value is dropped.
   public static let maxValueLength = 256
 
   /// The result of reading a key that does not exist.
@@ -133,7 +137,8 @@ public struct ReplyTable: Hashable, Sendable {
   }
 
   private(set) var entries: [Entry?] = []
-  /// The administrator's client index, or nil until the table has an entry for that client.
+  /// The index of the client that may reconfigure the cluster, or nil until the table has an entry
+  /// for that client.
   private var administrator: Int?
 
   public init() {}

@@ -1,10 +1,13 @@
-/// The list of MACs on a message: which receivers have an entry, and under which of their keys (§5.2).
+/// The vector of MACs on a message (§5.2), which records the receivers that have a MAC and the
+/// session key used for each.
 ///
-/// Like a signature's bytes, the MACs themselves are verified when they are made and are not stored.
+/// The MAC bytes are verified when they are computed and are not stored.
 public struct Authenticator: Hashable, Sendable {
-  /// Four bits for each replica: 0 for no entry, otherwise the key number plus one.
+  /// A 64-bit value with four bits for each replica: 0 if the replica has no MAC, otherwise its
+  /// session key number plus one.
   ///
-  /// Two halves keep the alignment of a ``Signature`` at four bytes.
+  /// The value is split into two 32-bit halves so that a ``Signature`` needs only four-byte
+  /// alignment.
   @usableFromInline var halves: (low: UInt32, high: UInt32)
 
   /// The number of keys that a pair of replicas uses in rotation.
@@ -27,7 +30,7 @@ public struct Authenticator: Hashable, Sendable {
   /// Whether there are no MACs, which means that the message has a digital signature.
   @inlinable public var isEmpty: Bool { bits == 0 }
 
-  /// The replicas that have an entry, in order.
+  /// The replicas for which the authenticator has a MAC, in ascending order.
   public var receivers: [ReplicaID] {
     (0..<16).map { ReplicaID($0) }.filter { keyNumber(for: $0) != nil }
   }
@@ -35,20 +38,23 @@ public struct Authenticator: Hashable, Sendable {
   /// The number of MACs.
   public var count: Int { self == .forClient ? 1 : receivers.count }
 
-  /// The number of the key under which a replica's entry was made; nil if it has no entry.
+  /// Returns the number of the session key used for a replica's MAC, or nil if there is no MAC for
+  /// that replica.
   public func keyNumber(for receiver: ReplicaID) -> Int? {
     guard receiver.index < 16, self != .forClient else { return nil }
     let entry: Int = Int(bits >> UInt64(4 * receiver.index) & 15)
     return entry == 0 ? nil : entry - 1
   }
 
-  /// Whether a replica has anything to verify: a signature, or an entry of its own.
+  /// Returns whether the message has a digital signature, a MAC for a client, or a MAC for
+  /// `receiver`.
   @usableFromInline func isAddressed(to receiver: ReplicaID) -> Bool {
     isEmpty || self == .forClient || keyNumber(for: receiver) != nil
   }
 
-  /// Returns a copy whose entry for `receiver` uses the key from that replica's NEW-KEY with this
-  /// counter.
+  /// Returns a copy whose MAC for `receiver` uses another session key.
+  ///
+  /// `counter` identifies the NEW-KEY message in which the receiver announced that key.
   func using(key counter: Int, for receiver: ReplicaID) -> Authenticator {
     let shift: UInt64 = UInt64(4 * receiver.index)
     let entry: UInt64 = UInt64(counter.magnitude) % UInt64(Self.keyCount) + 1

@@ -1,7 +1,7 @@
 /// Identifies a key pair.
 package struct KeyName: Hashable, Sendable {
   package let owner: Principal
-  /// The epoch of a replica's voting key; nil for a long-term key.
+  /// The membership epoch in which a replica votes with this key, or nil for a long-term key.
   package let epoch: Int?
 
   package init(_ owner: Principal, epoch: Int?) {
@@ -71,7 +71,9 @@ package struct SignatureCheck: Hashable, Sendable {
   package let publicKey: [UInt8]
   package let isValid: Bool
 
-  /// Without a key pair the signature is 64 arbitrary bytes, as after corruption in the network.
+  /// Signs `content` and verifies the signature under `publicKey`.
+  ///
+  /// If `pair` is nil, the signature is 64 arbitrary bytes, which models corruption in the network.
   init(signing content: Encoder, with pair: KeyPair?, against publicKey: [UInt8]) {
     signature =
       pair?.signature(over: content.bytes) ?? Digest(of: content.bytes + [0]).bytes

@@ -1,13 +1,15 @@
 /// The keys that one principal signs with, and the directory that its signatures are verified against.
 final class KeyRing: Sendable {
-  /// The directory that supplies the owner's private keys, which equals `published` if they were
-  /// issued honestly.
+  /// The directory that supplies the owner's private keys.
+  ///
+  /// Signatures verify only if it equals `publicKeyDirectory`.
   let issued: KeyDirectory
   /// The directory of public keys that receivers verify against.
   let published: KeyDirectory
   /// The master keys from which the sender's and the receivers' MAC keys derive.
   let masterKeys: (sender: [UInt8], receiver: [UInt8])
-  /// The owner's epoch key and long-term key, each with the public key published under its name.
+  /// The owner's key pair for the current membership epoch and its long-term key pair, each with
+  /// the public key that receivers expect.
   private let cache: [(name: KeyName, pair: KeyPair, publicKey: [UInt8])]
 
   init(of owner: Principal, in epoch: Int, issued: KeyDirectory, published: KeyDirectory) {

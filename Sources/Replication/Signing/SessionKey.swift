@@ -1,6 +1,6 @@
 /// Identifies the secret key that one sender shares with one receiver.
 struct SessionKeyName: Hashable, Sendable {
-  /// The sender, and the epoch if the message belongs to one.
+  /// The sender, together with the message's membership epoch if the message has one.
   let sender: KeyName
   let receiver: Principal
   let number: Int

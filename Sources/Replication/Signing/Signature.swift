@@ -14,11 +14,13 @@ public enum Scheme: String, Hashable, Sendable, CaseIterable {
 /// copy. Two messages are equal if they have the same content and key and are valid for the same
 /// receivers.
 public struct Signature: Hashable, Sendable {
-  /// The signer's ``Principal/encodedID`` in the low 16 bits, and in the high 16 a bit for each
-  /// replica that cannot verify the signature.
+  /// The verification result packed into one integer, in one of three forms.
   ///
-  /// Bit 15 marks a signature that is invalid for all receivers. The value is then −1 for corrupted
-  /// bytes; otherwise the key is from the wrong epoch, which is stored in the high bits.
+  /// - A valid signature has the signer's ``Principal/encodedID`` in the low 16 bits. The high 16
+  ///   bits mark the replicas that cannot verify it.
+  /// - A signature made with the key of the wrong membership epoch also has bit 15 set, and holds
+  ///   that epoch in the high bits.
+  /// - A corrupted signature is −1.
   @usableFromInline package let packedBits: Int32
   /// The MACs that replace a digital signature, or empty if the message is signed.
   ///
@@ -45,8 +47,8 @@ public struct Signature: Hashable, Sendable {
     entries = .none
   }
 
-  /// Creates an invalid signature, made with the owner's key for `epoch` on a message of an earlier
-  /// epoch.
+  /// Creates the invalid signature that results when `owner` uses its key for membership epoch
+  /// `epoch` on a message of an earlier epoch.
   init(signedBy owner: Principal, inWrongEpoch epoch: Int) {
     packedBits = Int32(owner.encodedID) | 0x8000 | Int32(truncatingIfNeeded: epoch) << 16
     entries = .none

@@ -12,7 +12,8 @@ extension Signer {
     return signer
   }
 
-  /// Returns a copy with the session keys and NEW-KEY counter of another signer of the same owner.
+  /// Returns a copy that takes its session keys and key-refresh counter from `other`, a signer of
+  /// the same owner.
   package func withSessionKeys(of other: Signer) -> Signer {
     var signer: Signer = self
     signer.authenticator = other.authenticator
@@ -35,7 +36,8 @@ extension Signer {
     return signer
   }
 
-  /// Uses the key that a receiver announced in its NEW-KEY with this counter.
+  /// Switches to the session key that `receiver` announced in its NEW-KEY message numbered
+  /// `counter`.
   package mutating func useKey(_ counter: Int, for receiver: ReplicaID) {
     authenticator = authenticator.using(key: counter, for: receiver)
   }

@@ -1,6 +1,7 @@
-/// The private keys of one principal: only their holder can sign in that name.
+/// The private keys with which one replica or client signs its messages.
 ///
-/// A replica has a long-term key and a key for each epoch. It erases an epoch's key when the next epoch begins.
+/// A replica has a long-term key and a key for each epoch (the period between two
+/// reconfigurations). It erases an epoch's key when the next epoch begins.
 public struct Signer: Hashable, Sendable {
   public let owner: Principal
   /// Whether the signer produces only corrupted signatures.
@@ -13,7 +14,7 @@ public struct Signer: Hashable, Sendable {
   package private(set) var epoch: Int = 0
   /// The MACs to put on each message, or empty if the signer makes digital signatures.
   package internal(set) var authenticator: Authenticator = .none
-  /// The number of NEW-KEY messages that the owner has issued.
+  /// The number of NEW-KEY messages, which announce fresh session keys, that the owner has issued.
   ///
   /// Like the keys, the counter survives a restart: the journal paper keeps it in a secure
   /// co-processor (TOCS 2002, §5.2.2).
@@ -40,11 +41,12 @@ public struct Signer: Hashable, Sendable {
   /// Signs in the owner's name with the long-term key.
   public func sign(_ content: () -> Encoder) -> Signature { sign(as: owner, in: nil, content) }
 
-  /// Signs a message that names `sender`, and verifies it under that sender's public key (§2).
+  /// Signs a message that claims to come from `sender`, and verifies it under that sender's public
+  /// key (§2).
   ///
-  /// The result is the verdict that every receiver uses. The ideal scheme compares owner and epoch
-  /// instead, and never asks for the content. With MACs (§5.2) each receiver has its own verdict,
-  /// and a message for a `client` gets a single MAC.
+  /// Receivers use the returned result instead of verifying again. ``Scheme/ideal`` uses no
+  /// cryptography: it compares owner and epoch, and never calls `content`. With MACs (§5.2) the
+  /// result can differ between receivers, and a message for a `client` gets a single MAC.
   @inline(__always)
   package func sign(
     as sender: Principal, in messageEpoch: Int?, for client: ClientID? = nil,
@@ -56,7 +58,8 @@ public struct Signer: Hashable, Sendable {
     return authenticate(as: sender, in: messageEpoch, for: client, content)
   }
 
-  /// Whether the ideal scheme is in use and accepts this sender and epoch.
+  /// Returns whether signatures are idealised (use no cryptography) and this signer may sign as
+  /// `sender` in `messageEpoch`.
   @inline(__always)
   private func isValidUnderIdealScheme(as sender: Principal, in messageEpoch: Int?) -> Bool {
     keys == nil && !isBroken && sender == owner && messageEpoch ?? epoch >= epoch
@@ -143,12 +146,16 @@ public struct Signer: Hashable, Sendable {
     return signer
   }
 
-  /// The 64 bytes of the long-term key's signature for this content; nil under the ideal scheme.
+  /// Returns the 64-byte signature of `content` under the long-term key, or nil under
+  /// ``Scheme/ideal``, which has no keys.
   public func signatureBytes(for content: Encoder) -> [UInt8]? {
     keys?.pair(KeyName(owner, epoch: nil)).signature(over: content.bytes)
   }
 
-  /// Whether these bytes verify for this content under the owner's long-term public key; never under the ideal scheme.
+  /// Returns whether `bytes` is a valid signature of `content` under the owner's long-term public
+  /// key.
+  ///
+  /// The result is always false under ``Scheme/ideal``, which has no keys.
   public func verifies(_ bytes: [UInt8], over content: Encoder) -> Bool {
     guard let keys else { return false }
     return KeyPair.verifies(

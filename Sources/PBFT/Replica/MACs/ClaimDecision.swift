@@ -1,9 +1,10 @@
-/// The decision procedure of the view change with MACs, with all its intermediate counts (TOCS
-/// 2002, §4.5).
+/// The procedure that chooses a new view's checkpoint and re-proposals from VIEW-CHANGEs that use
+/// MACs (TOCS 2002, §4.5).
 ///
-/// The new primary, the backups that check its NEW-VIEW and the user interface all use this type.
+/// It keeps all intermediate counts. The new primary, the backups that check its NEW-VIEW and the
+/// user interface all use this type.
 public struct ClaimDecision: Hashable, Sendable {
-  /// A checkpoint that some replica claims in *C*.
+  /// A checkpoint that some replica lists in the set *C* of its VIEW-CHANGE.
   public struct CheckpointCandidate: Hashable, Sendable {
     public let entry: Claims.Entry
     /// The replicas that claim to hold this checkpoint; f + 1 are needed.
@@ -12,15 +13,18 @@ public struct ClaimDecision: Hashable, Sendable {
     public let replicasAtOrBelow: [ReplicaID]
   }
 
-  /// A batch that some replica claims in *P*.
+  /// A batch that some replica lists as prepared, in the set *P* of its VIEW-CHANGE.
   public struct Candidate: Hashable, Sendable {
     public let entry: Claims.Entry
     public let claimants: [ReplicaID]
-    /// The replicas that prepared nothing in a later view and no other batch in the same view;
-    /// condition A1 needs a quorum.
+    /// The replicas that, at this sequence number, prepared neither a batch in a later view nor a
+    /// different batch in the same view.
+    ///
+    /// Choosing the candidate needs a quorum of these replicas (condition A1 of TOCS 2002).
     public let nonConflictingReplicas: [ReplicaID]
-    /// The replicas that pre-prepared this batch in the claimed view or later; condition A2 needs
-    /// f + 1.
+    /// The replicas that pre-prepared this batch in the claimed view or later.
+    ///
+    /// Choosing the candidate needs f + 1 of these replicas (condition A2 of TOCS 2002).
     public let vouchers: [ReplicaID]
   }
 
@@ -32,15 +36,17 @@ public struct ClaimDecision: Hashable, Sendable {
     case waits
   }
 
-  /// One sequence number above the chosen checkpoint.
+  /// The candidate batches and the decision for one sequence number above the chosen checkpoint.
   public struct Row: Hashable, Sendable {
     public let sequence: SequenceNumber
-    /// The claimed batches, highest view first and then by digest.
+    /// The batches reported as prepared, sorted by descending view and then by digest.
     ///
-    /// Two candidates can both qualify only if neither has committed.
+    /// The first eligible candidate is chosen, which is safe because two can be eligible only if
+    /// neither has committed.
     public let candidates: [Candidate]
-    /// The replicas that prepared nothing at this sequence number; choosing the null request needs
-    /// a quorum (condition B).
+    /// The replicas that prepared nothing at this sequence number.
+    ///
+    /// Choosing the null request needs a quorum of these replicas (condition B of TOCS 2002).
     public let unprepared: [ReplicaID]
     public let outcome: Outcome
   }
@@ -53,7 +59,8 @@ public struct ClaimDecision: Hashable, Sendable {
   public let checkpoints: [CheckpointCandidate]
   /// The checkpoint that the view starts from; nil if none qualifies yet.
   public private(set) var checkpoint: CheckpointCandidate?
-  /// A row for each sequence number from the checkpoint to the highest one claimed in *P*.
+  /// The decision for each sequence number above the chosen checkpoint, up to the highest that any
+  /// replica reports as prepared.
   public private(set) var rows: [Row] = []
 
   private let claims: [ReplicaClaims]
@@ -84,7 +91,8 @@ public struct ClaimDecision: Hashable, Sendable {
       }
     checkpoint = checkpoints.first(where: qualifies)
     guard let start = checkpoint?.entry.sequence else { return }
-    // A quorum has h <= start, so nothing has committed above start + L.
+    // A quorum of replicas has its low watermark at or below `startSequence`, so nothing has
+    // committed above `startSequence + logSize`.
     let ignoresHighWatermark: Bool =
       rulesOff.contains(.withinWatermarks) || rulesOff.contains(.garbageCollection)
     let limit: SequenceNumber = start + (ignoresHighWatermark ? Selection.maxRows : logSize)
@@ -95,8 +103,10 @@ public struct ClaimDecision: Hashable, Sendable {
     rows = (start.number..<last.number).map { row(at: SequenceNumber($0 + 1)) }
   }
 
-  /// Returns whether a correct replica holds the checkpoint and a quorum can still report the
-  /// sequence numbers above it.
+  /// Returns whether the new view may start from this checkpoint.
+  ///
+  /// f + 1 replicas must hold the checkpoint, and a quorum must still have their log entries above
+  /// it.
   private func qualifies(_ candidate: CheckpointCandidate) -> Bool {
     rulesOff.contains(.checkpointChoice)
       || (candidate.holders.count >= weakQuorum && candidate.replicasAtOrBelow.count >= quorum)
@@ -109,8 +119,8 @@ public struct ClaimDecision: Hashable, Sendable {
   private func row(at n: SequenceNumber) -> Row {
     let candidates: [Candidate] = Set(claims.flatMap(\.claims.prepared).filter { $0.sequence == n })
       .sorted { ($1.view, $0.digest) < ($0.view, $1.digest) }.map(candidate)
-    // Condition B. A replica with h >= n has discarded its log for n, so its lack of a claim proves
-    // nothing.
+    // Find the replicas that prepared nothing at n (condition B of TOCS 2002). A replica whose low
+    // watermark has reached n does not count, because it has discarded that log entry.
     let unprepared: [ReplicaID] = replicas { claims in
       (claims.low < n || rulesOff.contains(.nullBelow))
         && !claims.prepared.contains { $0.sequence == n }
@@ -136,18 +146,21 @@ public struct ClaimDecision: Hashable, Sendable {
       })
   }
 
-  /// Checks condition A1: no other batch can have committed at this sequence number.
+  /// Returns whether the reports of a quorum rule out that another batch committed at this sequence
+  /// number (condition A1 of TOCS 2002).
   private func isUnopposed(_ candidate: Candidate) -> Bool {
     candidate.nonConflictingReplicas.count >= quorum || rulesOff.contains(.noConflict)
   }
 
-  /// Checks condition A2: a correct replica has seen the batch proposed, so the claim is not
-  /// invented.
+  /// Returns whether f + 1 replicas pre-prepared the batch, which shows that it was really proposed
+  /// (condition A2 of TOCS 2002).
   private func isVouchedFor(_ candidate: Candidate) -> Bool {
     candidate.vouchers.count >= weakQuorum || rulesOff.contains(.vouchedPrepared)
   }
 
-  /// The rows of *O*: nulls at the end are left out, unless they prepared and so may have committed.
+  /// The rows that become the NEW-VIEW's set *O*.
+  ///
+  /// Trailing null requests are omitted, except those that prepared and so may have committed.
   private var proposedRows: ArraySlice<Row> {
     let last: Int? = rows.lastIndex { row in
       guard case .chosen(let entry) = row.outcome else { return false }
@@ -156,7 +169,8 @@ public struct ClaimDecision: Hashable, Sendable {
     return rows[..<(last.map { $0 + 1 } ?? 0)]
   }
 
-  /// The batches that the new view re-proposes, or the shortfall that prevents a decision.
+  /// The batches that the new view re-proposes or, if no decision is possible yet, the vote count
+  /// that is too low.
   public var choice: Selection.Choice {
     guard claims.count >= quorum else {
       return .waits(Selection.Shortage(sequence: nil, have: claims.count, need: quorum))
@@ -185,7 +199,10 @@ public struct ClaimDecision: Hashable, Sendable {
         rows: proposed))
   }
 
-  /// The shortfall in holders for the best-supported checkpoint that a quorum has not moved beyond.
+  /// The reason why no checkpoint can be chosen yet: the highest number of holders of any
+  /// candidate, against the f + 1 needed.
+  ///
+  /// Only candidates at or above the low watermarks of a quorum are considered.
   private var checkpointShortage: Selection.Shortage {
     let maxHolderCount: Int? = checkpoints.filter { $0.replicasAtOrBelow.count >= quorum }.map(
       \.holders.count
@@ -193,8 +210,10 @@ public struct ClaimDecision: Hashable, Sendable {
     return Selection.Shortage(sequence: nil, have: maxHolderCount ?? 0, need: weakQuorum)
   }
 
-  /// The result of each enabled rule for the candidate checkpoints and batches, up to and including
-  /// each chosen candidate.
+  /// The results of the checks made on candidate checkpoints and batches, which explain the
+  /// decision.
+  ///
+  /// Disabled rules, and candidates ranked after a chosen candidate, are omitted.
   public var ruleResults: [RuleResult] {
     var results: [RuleResult] = []
     for candidate in checkpoints {

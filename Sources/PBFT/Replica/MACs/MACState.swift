@@ -1,5 +1,7 @@
-/// The extra per-epoch state that a replica needs because MACs prove nothing to third parties (TOCS
-/// 2002, §4.5).
+/// The extra state that a replica needs because MACs prove nothing to third parties (TOCS 2002,
+/// §4.5).
+///
+/// The state belongs to one membership epoch.
 struct MACState: EmptyByDefault {
   /// *Q*, the last view in which this replica pre-prepared each pair of sequence number and digest.
   var prePrepared: [Claims.Entry] = []
@@ -17,13 +19,14 @@ struct MACState: EmptyByDefault {
 struct KeyRefreshState: EmptyByDefault {
   /// The token of the key-refresh timer, while it runs.
   var token: Int?
-  /// The counter of each replica's last NEW-KEY, by replica number; missing entries are 0.
+  /// The counter of the last NEW-KEY (session key announcement) from each replica, by replica
+  /// number; missing entries are 0.
   var counters: [Int] = []
-  /// The last executed sequence number at the last key change, or nil if the replica was not
-  /// waiting for messages then.
+  /// The value of `lastExecuted` when the replica last refreshed its keys, or nil if it was not
+  /// missing any messages at that time.
   var stalledAt: SequenceNumber?
-  /// The replicas that get one repeated STATUS if a key change may have invalidated the first
-  /// exchange.
+  /// The replicas to which this replica will resend its STATUS (a retransmission request) once, if
+  /// a key change may have invalidated that message or its answers.
   var pendingStatusReceivers: ReplicaSet = ReplicaSet()
 }
 
@@ -45,9 +48,10 @@ extension Replica {
   /// The NEW-VIEWs that name a VIEW-CHANGE which this replica cannot verify yet.
   public var unconfirmedNewViews: [NewView] { macs.unconfirmedNewViews }
 
-  /// The PRE-PREPAREs buffered until other backups vouch for their requests.
+  /// The PRE-PREPAREs with a request that this replica cannot authenticate, buffered until enough
+  /// other backups send matching PREPAREs.
   public var unverifiedProposals: [UnverifiedProposal] { macs.unverifiedProposals }
 
-  /// The counter of this replica's last NEW-KEY.
+  /// The counter of the last NEW-KEY message in which this replica announced fresh session keys.
   public var keyCounter: Int { signer.keyCounter }
 }

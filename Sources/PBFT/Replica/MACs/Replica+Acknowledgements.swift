@@ -1,4 +1,5 @@
-/// VIEW-CHANGE-ACKs, which let a replica rely on a VIEW-CHANGE that it cannot prove (TOCS 2002, §4.5).
+/// VIEW-CHANGE-ACKs, with which replicas confirm who sent a VIEW-CHANGE when it has MACs instead of
+/// a signature (TOCS 2002, §4.5).
 extension Replica {
   /// Acknowledges an accepted VIEW-CHANGE to the primary of the requested view.
   mutating func acknowledge(_ viewChange: ViewChange, _ effects: inout [Effect]) {
@@ -17,11 +18,11 @@ extension Replica {
     }
   }
 
-  /// Returns whether `other` is the view that the replica is changing to, or the view after its
-  /// own.
+  /// Returns whether `otherView` is the view that the replica is changing to, or the view after
+  /// `view`.
   ///
-  /// Messages for only these two views are protected from replacement by the sender's later
-  /// messages, so memory stays bounded.
+  /// The replica keeps messages for these two views even after their sender moves to a later view.
+  /// The limit of two views bounds memory.
   private func isUpcomingView(_ other: View) -> Bool {
     canEnter(other) && other <= view.next && !settings.usesLegacy(.forgettingAcknowledgements)
   }
@@ -35,8 +36,10 @@ extension Replica {
     macs.replacedViewChanges.append(stored)
   }
 
-  /// Acknowledges the VIEW-CHANGEs for newly upcoming views and drops obsolete VIEW-CHANGEs, after
-  /// the replica's view has changed.
+  /// Updates the acknowledgements after the replica's view has changed.
+  ///
+  /// The replica drops obsolete VIEW-CHANGEs, and acknowledges stored VIEW-CHANGEs whose view has
+  /// become its current or next view.
   mutating func updateAcknowledgements(after previous: View, _ effects: inout [Effect]) {
     macs.replacedViewChanges = macs.replacedViewChanges.filter { isUpcomingView($0.view) }
     for stored in viewChanges
@@ -46,14 +49,15 @@ extension Replica {
     }
   }
 
-  /// The VIEW-CHANGEs received directly from their authors, including saved copies of replaced
-  /// VIEW-CHANGEs.
+  /// The VIEW-CHANGEs received directly from their senders, including some that a later VIEW-CHANGE
+  /// from the same sender has superseded.
   package var verifiedViewChanges: [ViewChange] { macs.replacedViewChanges + viewChanges }
 
   private func acknowledge(
     _ viewChange: ViewChange, to receiver: ReplicaID, _ effects: inout [Effect]
   ) {
-    // A NEW-VIEW already vouches for its primary's own VIEW-CHANGE.
+    // The new primary's own VIEW-CHANGE needs no acknowledgement, because its NEW-VIEW
+    // authenticates it.
     guard isOn(.viewChangeAck), viewChange.replica != receiver,
       viewChange.replica != settings.primary(of: viewChange.view)
     else { return }
@@ -95,8 +99,8 @@ extension Replica {
   /// Stores an acknowledgement unless it is a duplicate or obsolete, and returns whether it was
   /// stored.
   ///
-  /// For each sender and subject, the replica keeps the latest acknowledgement and any for views
-  /// that it may soon enter.
+  /// For each pair of acknowledging replica and VIEW-CHANGE sender, this replica keeps the latest
+  /// acknowledgement and any for views that it may soon enter.
   private mutating func store(_ ack: ViewChangeAck) -> Bool {
     let isSamePair: (ViewChangeAck) -> Bool = {
       $0.replica == ack.replica && $0.subject == ack.subject
@@ -117,11 +121,14 @@ extension Replica {
         && !settings.usesLegacy(.forgettingAcknowledgements))
   }
 
-  /// The number of acknowledgements that a VIEW-CHANGE needs: *2f − 1*, which makes a quorum with
-  /// its author and the new primary.
+  /// The number of acknowledgements that a VIEW-CHANGE needs: *2f − 1*.
+  ///
+  /// Together with the VIEW-CHANGE's sender and the new primary, the acknowledging replicas form a
+  /// quorum.
   public var acknowledgementsNeeded: Int { isOff(.viewChangeAck) ? 0 : max(0, needs.quorum - 2) }
 
-  /// The replicas that have acknowledged a VIEW-CHANGE here, other than its author and the new primary.
+  /// Returns the replicas from which this replica has an acknowledgement of `viewChange`, excluding
+  /// that message's sender and the new primary.
   public func acknowledgers(of viewChange: ViewChange) -> [ReplicaID] {
     acknowledgers(of: viewChange.replica, viewChange.view, viewChange.digest)
   }
@@ -131,8 +138,8 @@ extension Replica {
       .map(\.replica).filter { $0 != subject && $0 != settings.primary(of: view) }.sorted()
   }
 
-  /// The new primary's set *S*: its own VIEW-CHANGE, followed by each VIEW-CHANGE that enough
-  /// replicas have acknowledged.
+  /// The VIEW-CHANGEs that the new primary may use: its own, followed by those that enough replicas
+  /// have acknowledged (the set *S* of TOCS 2002).
   public var acknowledgedViewChanges: [ViewChange] {
     let matching: [ViewChange] = viewChanges.filter { $0.view == view }
     return matching.filter { $0.replica == id }
@@ -161,12 +168,13 @@ extension Replica {
       $0.replica == viewChange.replica && $0.subject == viewChange.replica
         && $0.digest == viewChange.digest
     }
-    // If the acknowledgers and the new primary total f + 1, a correct replica received the
-    // VIEW-CHANGE from its author.
+    // If f + 1 replicas, counting the new primary, confirm the VIEW-CHANGE, then at least one
+    // correct replica has authenticated it.
     return isConfirmedByAuthor || acknowledgers(of: viewChange).count + 1 >= needs.weakQuorum
   }
 
-  /// Holds a NEW-VIEW until all its VIEW-CHANGEs are confirmed; returns nil once they are.
+  /// Buffers a NEW-VIEW if this replica cannot yet authenticate all the VIEW-CHANGEs in it;
+  /// otherwise returns nil.
   mutating func holdUnlessConfirmed(_ newView: NewView, _ effects: inout [Effect]) -> RuleResult? {
     let missing: [ViewChange] = unconfirmed(in: newView)
     let count: Int = newView.viewChanges.count
@@ -180,7 +188,8 @@ extension Replica {
     if let primaryViewChange = newView.viewChanges.first(where: { $0.replica == newView.replica }) {
       _ = receive(primaryViewChange, &effects)
     }
-    // The other replicas answer a STATUS with their acknowledgements.
+    // Broadcast a STATUS (a retransmission request), which makes the other replicas send their
+    // VIEW-CHANGE-ACKs.
     if !unconfirmedNewViews.contains(where: { $0.view == newView.view }) {
       effects.append(.broadcast(.status(status)))
     }
@@ -193,7 +202,8 @@ extension Replica {
         .need, count))
   }
 
-  /// Processes the held NEW-VIEWs that are now confirmed, and drops those of views that have passed.
+  /// Processes each buffered NEW-VIEW whose VIEW-CHANGEs have all been authenticated, and drops
+  /// NEW-VIEWs for past views.
   mutating func retryUnconfirmedNewViews(_ effects: inout [Effect]) {
     for newView in unconfirmedNewViews
     where !canEnter(newView.view) || unconfirmed(in: newView).isEmpty {

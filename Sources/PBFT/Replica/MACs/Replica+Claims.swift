@@ -1,4 +1,5 @@
-/// Building and validating the unproven claims in a VIEW-CHANGE with MACs (TOCS 2002, §4.5).
+/// Building and validating a VIEW-CHANGE with MACs, which has unproven claims about the sender's
+/// log instead of certificates (TOCS 2002, §4.5).
 extension Replica {
   /// The prepared (*P*), pre-prepared (*Q*) and checkpoint (*C*) sets that this replica would
   /// report in a VIEW-CHANGE.
@@ -35,10 +36,10 @@ extension Replica {
     recordPrePrepared(Claims.Entry(prePrepare.sequence, prePrepare.digest, in: prePrepare.view))
   }
 
-  /// Multicasts a VIEW-CHANGE with claims for the view that the replica has just moved to.
+  /// Multicasts the VIEW-CHANGE used with MACs, which describes the replica's log without proofs.
   mutating func sendViewChangeWithClaims(after previous: View, _ effects: inout [Effect]) {
-    // This call only reports the certificates to observers; the message carries a claim for each
-    // instead.
+    // This call only reports the prepared certificates to observers. With MACs, the VIEW-CHANGE
+    // does not include them.
     _ = preparedCertificates(&effects)
     let claims: Claims = claims
     let values: Values = Values(.have, claims.prePrepared.count, .view, view.number)
@@ -50,10 +51,11 @@ extension Replica {
     updateAcknowledgements(after: previous, &effects)
   }
 
-  /// Returns a rejection if the claims of a VIEW-CHANGE are malformed, otherwise nil.
+  /// Returns a rejection if the sets P, Q and C of a VIEW-CHANGE with MACs are malformed, otherwise
+  /// nil.
   ///
-  /// Their truth cannot be checked here: ``ClaimDecision`` compares them with the other replicas'
-  /// claims.
+  /// Whether their entries are true cannot be checked here: ``ClaimDecision`` compares them with
+  /// those of the other replicas.
   func rejectionOfClaims(in viewChange: ViewChange) -> RuleResult? {
     let h: SequenceNumber = viewChange.low
     func refused(_ n: SequenceNumber) -> RuleResult {

@@ -8,7 +8,8 @@ extension Replica {
     guard !message.authenticator.isEmpty, isOn(.authentic), message.kind != .request else {
       return nil
     }
-    // A forwarder cannot tell whether this replica's entry is valid, so only requests are relayed (§5.2).
+    // Reject a forwarded message, because the forwarder cannot tell whether the MAC for this
+    // replica is valid. Only requests may be relayed (§5.2).
     if link != message.author, isOn(.ownWords) {
       guard case .replica(let forwarder) = link else { return .refused(.ownWords) }
       return .refused(.ownWords, Values(.replica, forwarder.index))
@@ -17,17 +18,19 @@ extension Replica {
       let keyNumber = message.authenticator.keyNumber(for: id)
     else { return nil }
     if isCurrent(key: keyNumber) {
-      // A STATUS does not start the timer, or STATUS and NEW-KEY could trigger each other for ever
-      // in an idle cluster.
+      // A STATUS (a retransmission request) does not start the key-refresh timer. Otherwise STATUS
+      // messages and key refreshes could trigger each other for ever in an idle cluster.
       if message.kind != .status { startKeyTimer(&effects) }
       return nil
     }
-    // The sender may have missed the NEW-KEY, and this replica has now missed a message.
+    // The MAC uses an outdated key, so announce the current key to the sender again. Rejecting the
+    // message may leave this replica behind.
     effects.append(.send(newKey, to: .replica(sender)))
     isBehind = true
     if clearPendingStatus(to: sender) { resend(.status(status), to: sender, &effects) }
-    // Replicas in different epochs may never exchange another STATUS, so respond despite the stale
-    // key. Epoch proofs are signed, so the request for them need not be trusted.
+    // Answer a STATUS from another membership epoch despite its outdated key, because the two
+    // replicas may never exchange another STATUS. This is safe because reconfiguration proofs are
+    // signed.
     if case .status(let status) = message, status.view.epoch != view.epoch {
       _ = reconcileEpoch(status.view.epoch, of: message.author, &effects)
     }
@@ -35,7 +38,9 @@ extension Replica {
       .keyCurrent, Values(.replica, sender.index, .have, keyNumber, .need, signer.currentKeyNumber))
   }
 
-  /// A MAC under an old key is rejected, since an attacker may have learnt that key (TOCS 2002, §5.2.2).
+  /// Returns whether `key` is the number of the current MAC key.
+  ///
+  /// Older keys are rejected, since an attacker may have learnt them (TOCS 2002, §5.2.2).
   func isCurrent(key: Int) -> Bool { key == signer.currentKeyNumber || isOff(.keyCurrent) }
 
   private var newKey: Message { .newKey(NewKey(counter: keyCounter, replica: id, by: signer)) }
@@ -57,15 +62,17 @@ extension Replica {
       isCurrentTimer(token, running: keys.value.token)
     else { return effects.report(.staleTimer) }
     refreshKeys(&effects)
-    // Repeat the STATUS, because answers to the last one may be in flight under the old keys.
+    // Ask again for missing messages, because answers that are still in flight use the old keys and
+    // will be rejected.
     if isAwaitingRetransmission { effects.append(.broadcast(.status(status))) }
     if !settings.usesLegacy(.recoveringOnlyByTimer) { fetchState(&effects) }
   }
 
-  /// Whether the replica has sent a STATUS and is still waiting for missing messages.
+  /// Whether the replica has asked for missing messages with a STATUS and is still waiting for
+  /// them.
   ///
-  /// Such a replica repeats its STATUS at a key change. Otherwise keys that change in step with the
-  /// resend timer could invalidate every attempt.
+  /// Such a replica asks again at each key change. Otherwise every attempt could fail if the keys
+  /// change as often as the resend timer expires.
   private var isAwaitingRetransmission: Bool {
     isMember && periodsWithoutProgress > 0 && isSomethingMissing
   }
@@ -93,7 +100,8 @@ extension Replica {
     counters[sender.index] = newKey.counter
     keys.value.counters = counters
     signer.useKey(newKey.counter, for: sender)
-    // The sender rejects whatever is still in flight under its old key.
+    // Resend the messages that are still needed, because the NEW-KEY's sender will reject any that
+    // are in flight under its old key.
     if isMember, settings.members.contains(sender) { resendUndecided(to: sender, &effects) }
     if clearPendingStatus(to: sender) || isAwaitingRetransmission {
       resend(.status(status), to: sender, &effects)
@@ -102,8 +110,8 @@ extension Replica {
     return .accepted(.keyCurrent, values)
   }
 
-  /// Records the receivers of a STATUS sent outside the resend timer, so that it can be repeated if
-  /// its MAC key was stale.
+  /// Records the receivers of a one-off STATUS (a retransmission request), so that the message can
+  /// be repeated if its MAC key was outdated.
   mutating func recordPendingStatus(to receivers: [ReplicaID]) {
     guard settings.usesMACs, !settings.usesLegacy(.recoveringOnlyByTimer) else { return }
     for receiver in receivers { keys.value.pendingStatusReceivers.insert(receiver) }

@@ -7,7 +7,8 @@ extension Replica {
       rulesOff: settings.rulesOff)
   }
 
-  /// The new primary sends its NEW-VIEW once the acknowledged VIEW-CHANGEs decide every sequence number.
+  /// Sends the new primary's NEW-VIEW, if the acknowledged VIEW-CHANGEs suffice to choose a batch
+  /// or null request for every sequence number.
   mutating func sendNewViewFromClaims(_ effects: inout [Effect]) {
     let acknowledged: [ViewChange] = acknowledgedViewChanges
     guard acknowledged.count >= needs.newView else {
@@ -23,9 +24,9 @@ extension Replica {
       }
       return
     }
-    // The primary re-proposes only batches that it holds (not in the paper). It waits for a missing
-    // batch instead of choosing another, because the backups repeat the choice without this
-    // condition.
+    // The primary re-proposes only batches that it holds (not in the paper). It must fetch a
+    // missing batch rather than choose another, because the backups recompute the choice without
+    // knowing which batches the primary holds.
     let missing: [Selection.Row] = missingBatches(of: selection)
     for row in missing {
       reportDetail(.notYet(.bodyHeld, Values(.n, row.sequence.number)), &effects)
@@ -39,7 +40,8 @@ extension Replica {
     multicastNewView(acknowledged, selection, &effects)
   }
 
-  /// A backup checks V and O, and holds the NEW-VIEW until each VIEW-CHANGE in it is confirmed.
+  /// Checks the sets V and O of a NEW-VIEW with MACs, and buffers the message until each
+  /// VIEW-CHANGE in V is authenticated.
   mutating func receiveWithClaims(_ newView: NewView, _ effects: inout [Effect]) -> RuleResult {
     if let result = checkViewChanges(in: newView) { return reject(newView, with: result, &effects) }
     switch Selection.choose(
@@ -59,7 +61,10 @@ extension Replica {
     }
   }
 
-  /// Whether a part of a NEW-VIEW is signed; with MACs, the NEW-VIEW's authenticator covers O, and acknowledgements confirm V.
+  /// Returns whether a message embedded in a NEW-VIEW passes the signature check.
+  ///
+  /// With MACs there is no such check: the NEW-VIEW's own MACs cover O, and VIEW-CHANGE-ACKs
+  /// authenticate V.
   func isAuthenticInNewView(_ part: some Signed) -> Bool {
     settings.usesMACs || part.isAuthentic(for: id)
   }
@@ -107,8 +112,9 @@ extension Replica {
     }
   }
 
-  /// Returns whether the new primary must hold a row's batch, which excludes null requests and rows
-  /// outside the watermarks.
+  /// Returns whether the new primary must hold a batch before it re-proposes that batch.
+  ///
+  /// Null requests and sequence numbers outside the watermarks are exempt.
   private func needsBatch(_ row: Selection.Row) -> Bool {
     isOn(.bodyHeld) && row.digest != Batch.null.digest && isWithinWatermarks(row.sequence)
   }
@@ -132,11 +138,10 @@ extension Replica {
     return true
   }
 
-  /// Records the checkpoint that a new view starts from.
+  /// Records the checkpoint that a new view starts from, without making it stable.
   ///
-  /// The checkpoint is not stable yet: f + 1 claims show only that one correct replica holds it. If
-  /// that replica discarded its log, the others might never gather enough claims or CHECKPOINTs to
-  /// catch up.
+  /// The f + 1 VIEW-CHANGEs that list the checkpoint show only that one correct replica holds it.
+  /// If that replica discarded its log, the others might never gather enough evidence to catch up.
   private mutating func recordStartingCheckpoint(of selection: Selection) {
     macs.startingCheckpoint = selection.stable.digest.map { Claims.Entry(selection.minS, $0) }
     macs.acknowledgements.removeAll { [view] in $0.view <= view }

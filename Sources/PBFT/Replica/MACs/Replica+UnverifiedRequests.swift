@@ -1,7 +1,8 @@
 /// Requests whose authenticator is valid at some replicas only (TOCS 2002, §4.3).
 extension Replica {
-  /// Buffers or rejects a proposal with a request that this replica cannot verify; returns nil if
-  /// the request is vouched for.
+  /// Buffers or rejects a PRE-PREPARE with a request that this replica cannot authenticate.
+  ///
+  /// Returns nil if a correct replica is known to have authenticated the request.
   mutating func checkUnverified(
     _ request: Request, in batch: Batch, of prePrepare: PrePrepare, _ effects: inout [Effect]
   ) -> RuleResult? {
@@ -13,7 +14,8 @@ extension Replica {
     if !unverifiedProposals.contains(where: { $0.prePrepare.sequence == n }) {
       macs.unverifiedProposals.append(UnverifiedProposal(prePrepare: prePrepare, batch: batch))
     }
-    // The empty slot makes the replica ask for the missing messages in its STATUS.
+    // Create an empty log slot, so that the replica will ask for the missing messages for n to be
+    // retransmitted.
     log.addSlotIfMissing(n)
     return .kept(.requestVouched, voucherValues(for: request, in: batch, at: n))
   }
@@ -50,7 +52,8 @@ extension Replica {
       needs.weakQuorum)
   }
 
-  /// Processes the held PRE-PREPAREs for which enough replicas now vouch.
+  /// Processes each buffered PRE-PREPARE that f + 1 replicas support, and drops obsolete
+  /// PRE-PREPAREs.
   mutating func retryUnverifiedProposals(_ effects: inout [Effect]) {
     for proposal in unverifiedProposals {
       let n: SequenceNumber = proposal.prePrepare.sequence

@@ -19,8 +19,8 @@ extension Replica {
       checkpoints.append(checkpoint)
     }
     write(.durableCheckpoint, .checkpoint(checkpoint, snapshot), &effects)
-    // A checkpoint of an earlier epoch needs no votes from the current members, so it is not
-    // broadcast.
+    // A checkpoint from before the last reconfiguration needs no votes from the current members, so
+    // it is not broadcast.
     if checkpoint.epoch == view.epoch { effects.append(.broadcast(.checkpoint(checkpoint))) }
     stabilise(checkpoint.sequence, &effects)
   }
@@ -75,7 +75,8 @@ extension Replica {
     checkpoints.count { $0.sequence == n && $0.digest == digest }
   }
 
-  /// A checkpoint is stable once the replica has 2f + 1 CHECKPOINTs for n with the same digest (§4.3).
+  /// Makes the checkpoint at n stable if the replica has 2f + 1 CHECKPOINTs for n with the same
+  /// digest (§4.3).
   mutating func stabilise(_ n: SequenceNumber, _ effects: inout [Effect]) {
     guard n > low, n > deferredStableProof?.sequence ?? .zero else { return }
     // The replica's own CHECKPOINT must be in the quorum (TOCS 2002, §4.4; the 1999 paper does not

@@ -3,10 +3,14 @@ extension Replica {
   /// The key under which the service stores the agreed time.
   package static let timeKey: String = "time"
 
-  /// The clock reading that a primary puts into its proposal, or nil if clock agreement is off.
+  /// The clock reading that a primary puts into its proposal, or nil if the replicas are not set to
+  /// agree on the time.
   var clockToPropose: Int? { settings.clockBound == nil ? nil : clock }
 
-  /// Checks the clock value in a proposal, once; returns why it is rejected, or nil.
+  /// Returns a rejection if a proposal's clock reading is too far from this replica's clock,
+  /// otherwise nil.
+  ///
+  /// A reading that correct replicas have already accepted is not checked again.
   func checkClock(in batch: Batch, at n: SequenceNumber, _ effects: inout [Effect]) -> RuleResult? {
     guard isOn(.clockNear), !isClockSettled(of: batch, at: n), let proposed = batch.clock else {
       return nil
@@ -32,9 +36,10 @@ extension Replica {
     _ = state.store.execute(.put(key: Self.timeKey, value: "\(max(clock, last.next.number))"))
   }
 
-  /// Whether correct replicas have accepted this proposal's clock already, so that its age does not matter.
+  /// Returns whether correct replicas have already accepted the batch's clock reading, so that it
+  /// need not be close to the current time.
   ///
-  /// That is so if it has 2f + 1 COMMITs, or if the NEW-VIEW carried it over.
+  /// That is so if the batch has 2f + 1 COMMITs or was re-proposed in the NEW-VIEW.
   func isClockSettled(of batch: Batch, at n: SequenceNumber) -> Bool {
     guard !settings.usesLegacy(.recheckingCommittedClocks), isOn(.clockOnce), let slot = log[n]
     else {
@@ -44,15 +49,19 @@ extension Replica {
     return slot.commitVotes.count { $0.digest == batch.digest } >= needs.quorum
   }
 
-  /// Returns whether the NEW-VIEW re-proposed the slot's batch, whose clock was then already
-  /// checked and which may have committed.
+  /// Returns whether the NEW-VIEW re-proposed the slot's batch.
+  ///
+  /// Such a batch was checked in an earlier view and may have committed.
   func isReproposed(_ slot: Slot) -> Bool {
     newView?.prePrepares.contains {
       $0.sequence == slot.sequence && $0.digest == slot.prePrepare?.digest
     } ?? false
   }
 
-  /// Whether a replica votes for a re-proposed batch: it may have committed, so its clock is not checked again.
+  /// Returns whether the replica accepts the clock reading in a re-proposed batch.
+  ///
+  /// The batch may have committed, so even an old reading is accepted unless the rule `clock-once`
+  /// is disabled.
   func acceptsClockOfReproposal(at n: SequenceNumber, _ effects: inout [Effect]) -> Bool {
     guard let batch = log[at: n].batch, batch.clock != nil else { return true }
     let rejection: RuleResult? = rejectionOfClock(in: batch)

@@ -18,7 +18,8 @@ extension Replica {
     propose(&effects)
   }
 
-  /// A batch is executed once it is committed-local and all lower sequence numbers are executed (§4.2).
+  /// Executes the next batch in sequence order if it is committed-local (§4.2), and returns whether
+  /// it did so.
   @inline(__always)
   private mutating func executeNext(_ effects: inout [Effect]) -> Bool {
     let n: SequenceNumber = lastExecuted.next
@@ -41,7 +42,7 @@ extension Replica {
     return log[at: n].handledPhase == .committed ? log[at: n].batch : nil
   }
 
-  /// Takes a checkpoint or ends the epoch, if either is due after n.
+  /// Takes a checkpoint or completes a pending reconfiguration, if either is due after executing n.
   @inline(__always)
   mutating func didExecute(_ n: SequenceNumber, _ effects: inout [Effect]) {
     // A checkpoint is produced when n is divisible by K (§4.3).
@@ -87,7 +88,7 @@ extension Replica {
     return (result, isSkipped: false)
   }
 
-  /// Stops waiting for a request whose execution is final.
+  /// Reports that a request's execution is final, and removes the request from the waiting queue.
   @inline(__always)
   mutating func finish(
     _ request: Request, _ n: SequenceNumber, index: Int, _ outcome: Outcome,
@@ -97,12 +98,13 @@ extension Replica {
     report(
       isSkipped ? .details : .executions,
       .executed(n, index: index, request, result: result, skipped: isSkipped), &effects)
-    // Progress ends the back-off (§4.5.2).
+    // Executing a new request resets the exponential back-off of the view-change timeout (§4.5.2).
     if !isSkipped { (consecutiveTimeouts, lastExecutionView) = (0, view) }
     dropAnswered(request.client)
   }
 
-  /// Replies, unless the request was skipped and its result is no longer stored.
+  /// Sends the reply to the client, unless the request is a duplicate whose result is no longer
+  /// stored.
   @inline(__always)
   func reply(to request: Request, with outcome: Outcome, _ effects: inout [Effect]) {
     let (t, c) = (request.timestamp, request.client)

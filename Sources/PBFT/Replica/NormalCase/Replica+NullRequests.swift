@@ -1,7 +1,7 @@
 /// Null requests proposed by an idle primary (not in the paper).
 ///
-/// Under light load the next checkpoint is far off, which delays repairs that need a checkpoint.
-/// Null requests use up sequence numbers without changing the state.
+/// A lagging replica may need the next checkpoint to catch up, and under light load that checkpoint
+/// is far off. Null requests advance the sequence numbers without changing the state.
 extension Replica {
   /// Starts or stops the idle timer, which runs only at an active primary and restarts with each
   /// proposal.

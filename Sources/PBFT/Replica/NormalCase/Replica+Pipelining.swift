@@ -11,10 +11,10 @@ extension Replica {
       && (settings.outstanding == 1 || first.timestamp == second.timestamp)
   }
 
-  /// Returns a rejection if a request's timestamp is outside its client's window, otherwise nil.
+  /// Returns a rejection if a request's timestamp is too far ahead of its client's last executed
+  /// timestamp, otherwise nil.
   ///
-  /// A client that jumps ahead blocks only itself: the last-reply table keeps no more replies than
-  /// the client may have outstanding.
+  /// The limit bounds the last-reply table, and a client that skips timestamps blocks only itself.
   func checkTimestampJump(_ request: Request, _ effects: inout [Effect]) -> RuleResult? {
     let last: Timestamp = state.replies.lastTimestamp(of: request.client) ?? Timestamp(0)
     assert(settings.outstanding > 1)
@@ -64,10 +64,10 @@ extension Replica {
     }?.request
   }
 
-  /// Whether the waiting requests are a reason to send STATUS.
+  /// Whether the replica should ask for retransmissions because requests are waiting to execute.
   ///
-  /// A request whose predecessor is missing counts for three resend periods, because other replicas
-  /// may have executed the predecessor.
+  /// If every waiting request lacks an earlier request from its client, the replica asks for only
+  /// three periods of the resend timer, in case other replicas have executed the earlier request.
   @inline(__always)
   var waitsForRequests: Bool {
     !waiting.isEmpty && (periodsWithoutProgress < 3 || !oldestExecutable.isNil)
@@ -89,8 +89,10 @@ extension Replica {
       }
   }
 
-  /// Returns whether n has been executed, so that a request postponed at n needs a new sequence
-  /// number.
+  /// Returns whether n has already been executed, when clients may have several requests
+  /// outstanding.
+  ///
+  /// A request that was assigned n but could not execute there then needs a new sequence number.
   func isSequenceConsumed(_ n: SequenceNumber) -> Bool {
     settings.outstanding > 1 && n <= lastExecuted
       && !settings.usesLegacy(.waitingOnUnexecutableRequests)
@@ -107,7 +109,8 @@ extension Replica {
     }
   }
 
-  /// Adds a result to the last-reply table, which keeps one for each request that a client may have outstanding.
+  /// Adds a result to the last-reply table, which keeps as many results per client as the client
+  /// may have requests outstanding.
   mutating func storeAmongLastReplies(_ result: String, to request: Request) {
     let entry: ReplyTable.Entry =
       state.replies[request.client] ?? ReplyTable.Entry(timestamp: Timestamp(0), result: "")
@@ -117,17 +120,19 @@ extension Replica {
 }
 
 extension Settings {
-  /// Returns whether `timestamp` is at most `outstanding` above `last`.
+  /// Returns whether `timestamp` exceeds `lastTimestamp` by at most the number of requests that a
+  /// client may have outstanding.
   ///
-  /// A Byzantine client may use any timestamp, so the sum may overflow.
+  /// A Byzantine client may use any timestamp, so the addition is checked for overflow.
   fileprivate func isWithinClientWindow(_ timestamp: Timestamp, of last: Timestamp) -> Bool {
     let (limit, didOverflow) = last.number.addingReportingOverflow(outstanding)
     return didOverflow || timestamp.number <= limit
   }
 
-  /// Whether a correct primary could get a request executed with what a replica holds.
+  /// Returns whether a correct primary could get `request` executed, given a replica's stored
+  /// replies and waiting requests.
   ///
-  /// It cannot if an earlier request of the client is neither executed nor waiting.
+  /// If timestamp order is kept, each earlier request of the client must be executed or waiting.
   fileprivate func isExecutable(
     _ request: Request, after replies: ReplyTable, among waiting: [Replica.WaitingRequest]
   ) -> Bool {

@@ -1,29 +1,29 @@
 /// The pre-prepare phase at a backup (§4.2).
 extension Replica {
-  /// ⟨⟨PRE-PREPARE, v, n, d⟩, m⟩: the primary has assigned n to the batch m (§4.2).
+  /// Handles ⟨⟨PRE-PREPARE, v, n, d⟩, m⟩, in which the primary assigns n to the batch m (§4.2).
   ///
-  /// The dispatcher has checked the signature, as it does for every handler.
+  /// The caller has already checked the signature.
   mutating func receive(
     _ prePrepare: PrePrepare, _ attachedBatch: Batch?, _ effects: inout [Effect]
   )
     -> RuleResult
   {
     let (v, n, d, i) = (prePrepare.view, prePrepare.sequence, prePrepare.digest, prePrepare.replica)
-    // The replica is in view v, and h < n ≤ H.
+    // Check that the replica is in view v, and that h < n ≤ H.
     if let result = checkViewAndWatermarks(.prePrepare(prePrepare, attachedBatch), v, n, i) {
       return result
     }
     if settings.usesMACs, let result = rejectionBelowStart(n) { return result }
-    // Another replica may forward the primary's own PRE-PREPARE to it.
+    // The primary ignores its own PRE-PREPARE when another replica sends it back.
     if i == id, log[n]?.prePrepare == prePrepare { return .ownPrePrepare(n) }
     // Only the primary of v proposes.
     guard satisfies(.fromPrimary, i == votingPrimary && i != id) else {
       return .notFromPrimary(i, primary: votingPrimary, in: view)
     }
-    // d is the digest of m, and the clients have signed the requests.
+    // Check that d is the digest of the batch, and that the clients have signed its requests.
     let batch: Batch? = attachedBatch ?? localBatch(with: d)
     if let batch, let result = checkRequests(batch, of: prePrepare, &effects) { return result }
-    // The replica has not accepted a PRE-PREPARE for v and n with another digest.
+    // Check that the replica has not accepted a PRE-PREPARE for v and n with another digest.
     log.addSlotIfMissing(n)
     if let acceptedDigest = log[at: n].prePrepare?.digest {
       if acceptedDigest == d, !log[at: n].hasBatch, let batch {

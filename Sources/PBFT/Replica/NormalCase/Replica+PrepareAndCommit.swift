@@ -3,7 +3,7 @@ extension Replica {
   /// ⟨PREPARE, v, n, d, i⟩: backup i has accepted the PRE-PREPARE (§4.2).
   mutating func receive(_ prepare: Prepare, _ effects: inout [Effect]) -> RuleResult {
     let (v, n, i) = (prepare.view, prepare.sequence, prepare.replica)
-    // The replica is in view v, and h < n ≤ H.
+    // Check that the replica is in view v, and that h < n ≤ H.
     if let result = checkViewAndWatermarks(.prepare(prepare), v, n, i) { return result }
     // Only backups send PREPAREs. The primary's PRE-PREPARE is its vote.
     guard satisfies(.notFromPrimary, i != votingPrimary) else {
@@ -15,7 +15,7 @@ extension Replica {
   /// ⟨COMMIT, v, n, d, i⟩: the batch is prepared at replica i (§4.2).
   mutating func receive(_ commit: Commit, _ effects: inout [Effect]) -> RuleResult {
     let (v, n, i) = (commit.view, commit.sequence, commit.replica)
-    // The replica is in view v, and h < n ≤ H.
+    // Check that the replica is in view v, and that h < n ≤ H.
     if let result = checkViewAndWatermarks(.commit(commit), v, n, i) { return result }
     return count(commit.vote, in: .commit, &effects)
   }
@@ -59,7 +59,10 @@ extension Replica {
       from: vote.replica, vote.sequence, logged: earlier.digest, received: vote.digest)
   }
 
-  /// Acts once on each phase that n has newly reached; ``Slot/phase(in:)`` has the paper's predicates.
+  /// Acts once on each phase (pre-prepared, prepared, committed) that sequence number n has newly
+  /// reached.
+  ///
+  /// ``Slot/phase(in:)`` implements the paper's predicates for these phases.
   @inline(__always)
   mutating func advancePhase(of n: SequenceNumber, _ effects: inout [Effect]) {
     if let phase = log[at: n].unhandledPhase(in: settings) { act(on: phase, of: n, &effects) }

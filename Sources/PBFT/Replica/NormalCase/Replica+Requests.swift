@@ -86,7 +86,8 @@ extension Replica {
     }
   }
 
-  /// Groups the oldest requests that have no sequence number yet; nil if there are none.
+  /// Builds a batch from the oldest requests that have no sequence number yet, or returns nil if
+  /// there are none.
   private mutating func takeNextBatch() -> Batch? {
     var requests: [Request] = []
     for index in waiting.indices where !waiting[index].isAssigned {

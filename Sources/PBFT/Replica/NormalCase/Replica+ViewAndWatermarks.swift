@@ -1,17 +1,21 @@
 /// The conditions that PRE-PREPARE, PREPARE and COMMIT share, and the buffer for later views.
 extension Replica {
-  /// Returns why a message from replica i about view v and sequence number n does not count now, or nil.
+  /// Checks the view v and sequence number n of a message from replica i.
+  ///
+  /// Returns nil if the message can be processed, and otherwise the reason why it was rejected or
+  /// buffered.
   @inline(__always)
   mutating func checkViewAndWatermarks(
     _ message: @autoclosure () -> Message, _ v: View, _ n: SequenceNumber, _ i: ReplicaID
   ) -> RuleResult? {
-    // The replica is in view v (§4.2). During a view change it accepts none of these messages (§4.4).
+    // The replica must be in view v (§4.2). During a view change it accepts no PRE-PREPARE, PREPARE
+    // or COMMIT (§4.4).
     guard (v == view && isActive) || disabledRuleAdmits(v) else {
       if v >= view { return buffer(message(), for: v, from: i) }
       if v.epoch < view.epoch { return .otherEpoch(v, ownView: view, isRedundant: n <= low) }
       return isActive ? .otherView(v, ownView: view) : .changingView(v, ownView: view)
     }
-    // h < n ≤ H (§4.2).
+    // The sequence number must lie between the watermarks: h < n ≤ H (§4.2).
     guard isWithinWatermarks(n) else {
       if n > high { recordVoteAboveWindow(from: i) }
       return .outsideWatermarks(n, low: low, high: high, isRedundant: n > .zero && n <= low)

@@ -1,22 +1,27 @@
-/// A replica's state for tentative execution, read-only requests and decision forwarding.
+/// A replica's state for tentative execution, read-only requests and forwarding committed batches
+/// to lagging replicas.
 struct OptimisationState: EmptyByDefault {
   var tentative: TentativeExecution?
-  /// The state after ``tentative``; the replica's own state stays the committed one.
+  /// The service state after the tentative execution; `Replica.state` reflects only committed
+  /// batches.
   var tentativeState: Snapshot?
   var rolledBack: TentativeExecution?
-  /// The sequence number that must execute before READs are answered, because a reply for it may
-  /// have been sent and then rolled back.
+  /// The sequence number that must be executed before the replica answers read-only requests.
+  ///
+  /// A client may have accepted a tentative result for that sequence number, which the replica has
+  /// since rolled back.
   var readFloor: SequenceNumber = .zero
   var pendingReads: [ReadRequest] = []
   var decisions: [Decided] = []
-  /// The batches executed above the low watermark h, in order; kept only if decision forwarding is
-  /// on.
+  /// The batches executed above the low watermark h, in order; kept only if they may be forwarded
+  /// to lagging replicas.
   var executed: [ExecutedBatch] = []
 
   struct ExecutedBatch: Hashable, Sendable {
     let sequence: SequenceNumber
     let batch: Batch
-    /// Whether DECIDED messages rather than COMMITs made the replica execute it.
+    /// Whether the replica executed the batch because other replicas forwarded it as committed,
+    /// rather than after a quorum of COMMITs.
     let wasForwarded: Bool
   }
 }
@@ -51,13 +56,16 @@ extension Replica {
   /// The last tentative execution that was undone, until its sequence number is executed again.
   public var rolledBack: TentativeExecution? { optimisations.rolledBack }
 
-  /// The READs that the replica cannot answer yet, only the newest from each client.
+  /// The read-only requests that the replica cannot answer yet; only the newest from each client is
+  /// kept.
   public var pendingReads: [ReadRequest] { optimisations.pendingReads }
 
-  /// The DECIDED messages for sequence numbers that the replica has not executed.
+  /// The received DECIDED messages, which forward committed batches, for sequence numbers that the
+  /// replica has not executed.
   public var decisions: [Decided] { optimisations.decisions }
 
-  /// Retries, after each event, the work that MACs and the optimisations of §5 have deferred.
+  /// Retries deferred work after each event: messages that await authentication, read-only requests
+  /// and tentative execution.
   @inline(never)
   mutating func retryDeferredWork(_ effects: inout [Effect]) {
     if !epochState.macs.isEmpty {
@@ -88,7 +96,8 @@ extension Replica {
     optimisations = trimmed
   }
 
-  /// Restores the executed batches and the read floor after a crash.
+  /// Restores, after a crash, the executed batches and the sequence number that read-only requests
+  /// must wait for.
   mutating func restoreOptimisations(from disk: StableStorage) {
     if settings.forwardsDecisions {
       optimisations.executed = disk.entries.compactMap { entry in
@@ -98,7 +107,8 @@ extension Replica {
         }
       }
     }
-    // The disk does not record tentative executions, but it does record what had prepared.
+    // The disk does not record tentative executions. If the next batch had prepared, it may have
+    // executed tentatively, so reads must wait for it.
     if settings.executesTentatively, disk[lastExecuted.next]?.prepared != nil {
       optimisations.readFloor = lastExecuted.next
     }

@@ -1,13 +1,14 @@
-/// Decision forwarding: executing what f + 1 replicas report to have executed (not in the paper).
+/// Decision forwarding: a lagging replica executes a batch once f + 1 replicas report that they
+/// have executed it (not in the paper).
 ///
-/// It works in any view, also during a view change.
+/// This works in any view, and during a view change.
 extension Replica {
   /// Sends the batches that a lagging replica has not executed.
   mutating func forwardDecisions(to status: Status, _ effects: inout [Effect]) {
     for executed in optimisations.executed {
       let isNew: Bool = executed.sequence > status.lastExecuted
-      // The lagging replica may need this replica's votes for the slot, so ask for the messages
-      // needed to commit it here too.
+      // This replica executed a forwarded batch without committing it. The lagging replica may need
+      // this replica's votes for that batch, so request the missing messages.
       if executed.wasForwarded, log[executed.sequence]?.handledPhase ?? .committed < .committed,
         isNew || status.missing.contains(where: { $0.sequence == executed.sequence })
       {
@@ -75,7 +76,8 @@ extension Replica {
     return true
   }
 
-  /// Whether any slot is uncommitted, ignoring slots executed through DECIDED messages.
+  /// Whether any slot is uncommitted, ignoring slots whose batch was executed because other
+  /// replicas forwarded it as committed.
   var lacksVotes: Bool {
     @inline(never) get {
       log.slots.contains {
@@ -84,8 +86,8 @@ extension Replica {
     }
   }
 
-  /// Returns whether n was executed through DECIDED messages, so that the replica needs no votes
-  /// for it.
+  /// Returns whether the batch at n was executed because other replicas forwarded it as committed,
+  /// so that no votes are needed for it.
   package func wasForwarded(_ n: SequenceNumber) -> Bool {
     settings.forwardsDecisions
       && optimisations.executed.contains { $0.sequence == n && $0.wasForwarded }

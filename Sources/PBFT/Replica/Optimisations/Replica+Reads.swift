@@ -23,13 +23,14 @@ extension Replica {
     return .accepted(.readCommitted, Values(.executed, lastExecuted.number))
   }
 
-  /// Why this replica cannot answer a READ now, or nil.
+  /// The reason why this replica must defer read-only requests, or nil if it can answer them.
   public var reasonToDeferReads: RuleResult? {
-    // The next epoch's members may already have accepted writes that this replica will never see.
+    // After a reconfiguration, the new members may already have accepted writes that this replica
+    // will never see.
     if let end = pendingMembers?.since, lastExecuted >= end, isOn(.noReadsAtChange) {
       return .kept(.noReadsAtChange, Values(.n, end.number))
     }
-    // A replica answers a READ only from committed state (§5.1).
+    // A replica answers a read-only request only from committed state (§5.1).
     if let tentative, isOn(.readCommitted) {
       return .kept(
         .readCommitted, Values(.n, tentative.sequence.number, .executed, lastExecuted.number))
@@ -39,7 +40,8 @@ extension Replica {
         .stateTransfer, Values(.n, awaitedCheckpoint.number, .executed, lastExecuted.number))
     }
     guard isOn(.readAfterRollBack) else { return nil }
-    // A client may have accepted what this replica has since rolled back.
+    // A client may have accepted a tentative result that this replica has since rolled back, so
+    // wait until that sequence number is executed again.
     let floor: SequenceNumber = optimisations.readFloor
     if floor > tentative?.sequence ?? lastExecuted {
       return .kept(.readAfterRollBack, Values(.n, floor.number, .executed, lastExecuted.number))
@@ -65,7 +67,8 @@ extension Replica {
     let request: Request = read.request
     var store: KeyValueStore = (optimisations.tentativeState ?? state).store
     let result: String = store.execute(request.operation)
-    // A READ can change the state only if the rule `only-reads` is disabled.
+    // A write disguised as a read-only request reaches this point only if the user has disabled the
+    // rule `only-reads`.
     if !request.operation.isReadOnly {
       _ = state.store.execute(request.operation)
       optimisations.tentativeState?.store = store
@@ -77,9 +80,11 @@ extension Replica {
       version: version(of: request.operation.key, after: lastApplied), &effects)
   }
 
-  /// The last sequence number that may have written a key, or the last checkpoint if that is later.
+  /// Returns the last sequence number that may have written `key`, or that of the last checkpoint
+  /// if it is later.
   ///
-  /// Every replica that has executed up to `n` holds the batches since that checkpoint, so all agree.
+  /// Every replica that has executed up to `n` holds the batches since that checkpoint, so all
+  /// compute the same value.
   private func version(of key: String, after n: SequenceNumber) -> SequenceNumber {
     func writes(_ batch: Batch) -> Bool {
       (batch.clock != nil && key == Self.timeKey)

@@ -1,6 +1,9 @@
-/// Replies that may be tentative, answer a READ, or hold only a digest (§5.1).
+/// Replies that may be tentative, answer a read-only request, or hold only a digest (§5.1).
 extension Replica {
-  /// Sends a reply; where `mayDigest` allows, only the designated replica sends the result itself.
+  /// Sends a reply to the client.
+  ///
+  /// If `mayDigest` is set and digest replies are enabled, one designated replica sends the full
+  /// result and the others send its digest.
   func reply(
     _ kind: Reply.Kind, to request: Request, _ result: String, mayDigest: Bool,
     version: SequenceNumber = .zero, _ effects: inout [Effect]

@@ -41,7 +41,8 @@ extension Replica {
       && !batch.requests.contains { if case .members = $0.operation { true } else { false } }
   }
 
-  /// Reports that a prepared batch must wait, because a lower one has not committed (§5.1).
+  /// Reports that the prepared batch at n cannot execute tentatively yet, because an earlier batch
+  /// has not committed (§5.1).
   func reportTentativeGap(below n: SequenceNumber, _ effects: inout [Effect]) {
     guard n > lastExecuted.next else { return }
     let values: Values = Values(.n, n.number, .executed, lastExecuted.number)
@@ -70,14 +71,18 @@ extension Replica {
         continue
       }
       finish(outcome.request, n, index: index, (result, outcome.isSkipped), &effects)
-      // Only skipped requests need a reply here; the rest already got a tentative reply.
+      // Only requests skipped as duplicates need a reply here; the others already got a tentative
+      // reply.
       if outcome.isSkipped { reply(to: outcome.request, with: (result, true), &effects) }
     }
     report(.phases, .executedBatch(n, batch.digest), &effects)
     return true
   }
 
-  /// Discards the tentative state: the next view may order another batch at that sequence number (§5.1 returns to a checkpoint instead).
+  /// Undoes the tentative execution, because the next view may order another batch at its sequence
+  /// number.
+  ///
+  /// The replica discards its tentative copy of the state, whereas §5.1 reverts to a checkpoint.
   mutating func rollBack(_ effects: inout [Effect]) {
     guard let tentative, let tentativeState = optimisations.tentativeState else { return }
     optimisations.tentative = nil

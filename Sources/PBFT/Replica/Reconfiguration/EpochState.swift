@@ -17,10 +17,11 @@ struct EpochState: Hashable, Sendable {
   /// A bit mask in which bit i is set if replica i has sent a vote above the high watermark since
   /// the watermarks last moved.
   var sendersAboveWindow: UInt16 = 0
-  /// Proofs of later epochs, which the replica applies if it does not finish the current epoch by
-  /// itself in time.
+  /// Proofs of later reconfigurations, which the replica uses to skip ahead if it has not reached
+  /// the end of its epoch when its resend timer fires.
   var deferredProofs: [EpochProof] = []
-  /// The replicas that have been asked for epoch proofs since the resend timer last fired.
+  /// The replicas that have been asked for reconfiguration proofs since the resend timer last
+  /// fired.
   var askedForProofs: ReplicaSet = ReplicaSet()
   var macs: Boxed<MACState> = .empty
 
@@ -94,7 +95,10 @@ extension Replica {
     @inline(__always) _modify { yield &epochState.consecutiveTimeouts }
   }
 
-  /// At a removed replica, the new members known to hold the state; nil once they form a quorum.
+  /// The new members known to hold the service state, tracked by a replica that a reconfiguration
+  /// has removed.
+  ///
+  /// The value is nil at other replicas, and once those members form a quorum.
   public internal(set) var successorsWithState: ReplicaSet? {
     @inline(__always) get { epochState.successorsWithState }
     @inline(__always) _modify { yield &epochState.successorsWithState }

@@ -10,7 +10,8 @@ extension Replica {
 
   /// Returns whether `sender` has the membership status required to send this message.
   private func isAllowed(_ message: Message, by sender: ReplicaID) -> Bool {
-    // Only the members that decide a sequence number may vote on it.
+    // A sender may vote on a sequence number only if it belongs to the membership that orders that
+    // number.
     switch message {
     case .prePrepare(let vote, _): return members(at: vote.sequence).contains(sender)
     case .prepare(let vote): return members(at: vote.sequence).contains(sender)
@@ -24,9 +25,11 @@ extension Replica {
     }
   }
 
-  /// Handles a message that belongs to another epoch, or that arrives while this replica is not a member.
+  /// Handles a message that belongs to another membership epoch, or that arrives while this replica
+  /// is not a member.
   ///
-  /// Even a rejected message may show that a later epoch has begun.
+  /// Returns nil if the normal handler should run. Even a rejected message may show that a later
+  /// epoch has begun.
   mutating func checkEpoch(
     of message: Message, rejectedWith rejection: RuleResult?, _ effects: inout [Effect]
   ) -> RuleResult? {

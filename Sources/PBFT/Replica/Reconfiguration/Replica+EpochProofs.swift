@@ -1,31 +1,35 @@
-/// How a replica learns of a later epoch and proves its own epoch to others (not in the paper).
+/// How a replica learns of reconfigurations that it has missed, and proves them to others (not in
+/// the paper).
 extension Replica {
-  /// An EPOCH message with this replica's current epoch and its proofs.
+  /// The EPOCH message that announces this replica's membership epoch, with the proof of each
+  /// reconfiguration so far.
   var epochMessage: Message {
     .epoch(Epoch(view.epoch, proofs: epochProofs, sender: .replica(id), by: signer))
   }
 
-  /// Broadcasts an EPOCH message once this replica holds the epoch's initial state, so that others
-  /// can rely on it for that state.
+  /// Announces the replica's membership epoch to all replicas, if it can already supply that
+  /// epoch's proof and initial state.
   func announceEpoch(_ effects: inout [Effect]) {
     if canServeEpoch { effects.append(.broadcast(epochMessage)) }
   }
 
-  /// The next epoch's membership, if the replica holds its proof but is still trying to finish the
-  /// current epoch.
+  /// The next membership, if the replica holds proof of the reconfiguration but has not yet
+  /// executed up to it.
   package var provenNextMembers: Membership? {
     epochState.deferredProofs.first { $0.members.epoch == view.epoch + 1 }?.members
   }
 
-  /// Whether the replica holds the proof and the initial state of its epoch.
+  /// Whether the replica holds the proof and the initial state of its membership epoch, and so can
+  /// pass them to others.
   var canServeEpoch: Bool {
     epochProofs.count == view.epoch && holdsState(at: settings.members.since)
   }
 
-  /// Requests the epoch proofs from the sender of a message that belongs to a later epoch.
+  /// Requests reconfiguration proofs from the sender of a message that belongs to a later
+  /// membership epoch.
   ///
-  /// Members of the same epoch use STATUS instead, but all the members that this replica knows may
-  /// have left.
+  /// A member normally catches up by asking the members that it knows, but all of those may have
+  /// left the cluster.
   mutating func requestProofsIfLaterEpoch(_ message: Message, _ effects: inout [Effect]) {
     guard settings.isReconfigurable, !settings.usesLegacy(.noRecoveryAcrossEpochs),
       let messageEpoch = message.keyEpoch, messageEpoch > view.epoch, message.isAuthentic(for: id),
@@ -39,18 +43,19 @@ extension Replica {
     _ = reconcileEpoch(messageEpoch, of: message.author, &effects)
   }
 
-  /// Records that the replica may have missed messages, so that it sends a STATUS in each epoch
-  /// that it enters.
+  /// Records that the replica may have missed messages, so that it asks for retransmissions again
+  /// after each reconfiguration.
   mutating func recordCatchUpRequest() {
     if settings.isReconfigurable, !settings.usesLegacy(.noRecoveryAcrossEpochs) {
       hasRequestedCatchUp = true
     }
   }
 
-  /// Handles a peer in another epoch: sends the proofs to one that is behind, and asks one that is
-  /// ahead for them.
+  /// Sends an EPOCH message to a peer in another membership epoch, and returns the number of
+  /// messages sent.
   ///
-  /// Returns the number of messages sent.
+  /// The message gives a lagging peer the reconfiguration proofs, and prompts a peer that is ahead
+  /// to send its own.
   mutating func reconcileEpoch(_ peerEpoch: Int, of peer: Principal, _ effects: inout [Effect])
     -> Int
   {
@@ -73,7 +78,8 @@ extension Replica {
       ? .accepted(.epochProof, values) : .nothingNew(.epochProof, values)
   }
 
-  /// Advances one epoch per proof, and returns the reason if a proof is rejected or deferred.
+  /// Enters each later membership epoch that `proofs` establish, and returns the reason if a proof
+  /// is rejected or deferred.
   mutating func applyEpochProofs(_ proofs: [EpochProof], _ effects: inout [Effect]) -> RuleResult? {
     for proof in proofs where proof.members.epoch == view.epoch + 1 {
       guard let result = applyEpochProof(proof, &effects) else { continue }
@@ -97,8 +103,8 @@ extension Replica {
       signerCount,
       .need, needs.stable)
     guard signerCount >= needs.stable else { return .refused(.epochProof, values) }
-    // A member that may still reach the epoch's last checkpoint by itself defers the proof until
-    // its resend timer fires.
+    // A member may still reach the epoch's last checkpoint by normal execution, so it defers the
+    // proof until its resend timer fires.
     guard lastExecuted >= proof.members.since || !isMember || periodsWithoutProgress > 0 else {
       isBehind = true
       return .kept(.epochProof, values)

@@ -1,14 +1,16 @@
-/// The hand-over from one membership epoch to the next (not in the paper).
+/// The transition from one membership epoch to the next, which completes a reconfiguration (not in
+/// the paper).
 extension Replica {
-  /// Builds the next epoch's proof and begins that epoch, once the current epoch's last checkpoint
-  /// is stable.
+  /// Completes a pending reconfiguration once the current epoch's last checkpoint is stable, by
+  /// building its proof and beginning the next epoch.
   ///
   /// Until then, this replica remains a full member of the current epoch.
   mutating func handOver(_ effects: inout [Effect]) {
     if let next = pendingMembers {
       let skipsStableCheckpoint = isOff(.stableHandOver) || isOff(.changeAtCheckpoint)
       let values = Values(.n, next.since.number, .executed, lastExecuted.number)
-      // The proof needs the state of the checkpoint, which may still be on its way.
+      // The reconfiguration proof is built from the checkpoint's state, which the replica may still
+      // be fetching.
       if next.since <= lastExecuted,
         skipsStableCheckpoint || (next.since <= low && holdsState(at: next.since))
       {
@@ -23,8 +25,8 @@ extension Replica {
         reportDetail(.notYet(.changeAtCheckpoint, Values(.n, next.since.number)), &effects)
       }
     }
-    // With the hand-over rules disabled, the epoch began before its proof existed, so try to build
-    // the proof here.
+    // If the user has disabled reconfiguration rules, the epoch may have begun without its proof,
+    // so try to build the proof here.
     if epochProofs.count < view.epoch, buildEpochProof(settings.members, &effects) {
       announceEpoch(&effects)
     }
@@ -52,18 +54,19 @@ extension Replica {
     effects.observe(.epoch(next))
     guard isMember else {
       for entry in waiting { relay(entry.request, &effects) }
-      // A non-member assigns no sequence numbers, but this value is part of the fingerprints in
-      // format 1 session files.
+      // A non-member never uses `lastAssigned`. It is set only so that state fingerprints match
+      // those in old session files (format 1).
       lastAssigned = max(low, min(lastExecuted, next.since))
       waiting.removeAll()
       bufferedMessages.removeAll()
-      // A removed replica stops voting, but serves the state until the new members hold it.
+      // A removed replica stops voting, but answers state transfer requests until the new members
+      // hold the state.
       if servesState { successorsWithState = ReplicaSet() }
       return
     }
     if settings.usesLegacy(.keepingSlotsAcrossEpochs) {
-      // Release 0.2 fetched the state last. That order is safe once buffered messages for the old
-      // epoch's sequence numbers are dropped.
+      // Release 0.2 adopted the checkpoint only after processing the buffered messages. To make
+      // that order safe, drop the buffered messages for the old epoch's sequence numbers.
       bufferedMessages.removeAll {
         $0.kind != .viewChange && $0.sequence ?? next.since.next <= next.since
       }
@@ -76,21 +79,24 @@ extension Replica {
     if settings.usesLegacy(.keepingSlotsAcrossEpochs), let checkpoint {
       adopt(checkpoint, &effects)
     }
-    // A STATUS sent in an earlier epoch is answered only with epoch proofs, so send another.
+    // Ask for retransmissions again, because a STATUS sent in an earlier epoch is answered only
+    // with reconfiguration proofs.
     if hasRequestedCatchUp { effects.append(.broadcast(.status(status))) }
   }
 
-  /// Requeues the requests proposed above the end of an epoch, and discards their votes.
+  /// Requeues the requests that were proposed beyond the previous epoch's last sequence number, and
+  /// discards their votes.
   ///
-  /// No replica has executed those requests, because execution is in order. Their slots survive
-  /// only if a rule is disabled.
+  /// No replica has executed those requests, because execution is in order. Their log slots are
+  /// kept only if the user has disabled a reconfiguration rule.
   private mutating func carryOver(
     from previousEpoch: EpochState, endingAt end: SequenceNumber, _ effects: inout [Effect]
   ) {
     if isOff(.stableHandOver) || isOff(.changeAtCheckpoint)
       || settings.usesLegacy(.keepingSlotsAcrossEpochs)
     {
-      // The last checkpoint may still have to become stable.
+      // Keep the old epoch's CHECKPOINTs and executed slots, because its last checkpoint may not be
+      // stable yet.
       checkpoints = previousEpoch.checkpoints.filter { $0.sequence <= end }
       log.slots = previousEpoch.log.slots.filter {
         $0.sequence <= min(end, lastExecuted) && $0.handledPhase == .committed
@@ -128,7 +134,8 @@ extension Replica {
     if reporting.contains(.writes) { effects.append(.write(.epoch(proof))) }
   }
 
-  /// Whether null requests must fill the rest of the epoch, so that a reconfiguration need not wait for clients.
+  /// Whether the sequence numbers that remain before a pending reconfiguration must be filled with
+  /// null requests, so that it need not wait for client requests.
   @inline(__always)
   var isFillingEpoch: Bool {
     epochEnd.number < .max && isMember && lastAssigned < epochEnd && isOn(.fillToCheckpoint)
@@ -141,8 +148,8 @@ extension Replica {
     return .null
   }
 
-  /// Starts the view-change timer for a pending reconfiguration, as for a waiting request (not in
-  /// the paper).
+  /// Starts the view-change timer for a pending reconfiguration, so that a primary that stalls it
+  /// is replaced (not in the paper).
   ///
   /// The timer restarts after each execution.
   mutating func startReconfigurationTimer(_ effects: inout [Effect]) {
@@ -154,8 +161,8 @@ extension Replica {
 
   /// The signer for the next CHECKPOINT.
   ///
-  /// An epoch's last CHECKPOINT is signed even with MACs, because it must prove the next epoch to
-  /// third parties.
+  /// The last CHECKPOINT before a reconfiguration is signed even if MACs are in use, because it
+  /// must prove the new membership to third parties.
   var checkpointSigner: Signer {
     state.epochs.last?.since == lastExecuted ? signer.usingSignatures : signer
   }

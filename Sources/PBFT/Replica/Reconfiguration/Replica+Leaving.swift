@@ -1,13 +1,15 @@
-/// The behaviour of a non-member, which after its removal serves the state until the new members
-/// hold it (not in the paper).
+/// The behaviour of a replica outside the membership (not in the paper).
+///
+/// A removed replica answers state transfer requests until the new members hold the state.
 extension Replica {
   mutating func stopServingState() {
     successorsWithState = nil
     ownCheckpoints.removeAll()
   }
 
-  /// Records that a member of the new epoch holds the state; once a quorum does, a replica that has
-  /// left is no longer needed.
+  /// Records, at a removed replica, that a new member holds the service state.
+  ///
+  /// Once a quorum of new members does, the removed replica discards its checkpoints.
   mutating func recordSuccessor(_ sender: Principal, _ effects: inout [Effect]) {
     guard case .replica(let replica) = sender, var holders = successorsWithState else { return }
     if settings.members.contains(replica) { holders.insert(replica) }
@@ -20,20 +22,21 @@ extension Replica {
     stopServingState()
   }
 
-  /// Makes a removed replica notify again the new members that have not confirmed that they hold
-  /// the state.
+  /// Resends a removed replica's reconfiguration proofs to each new member that has not confirmed
+  /// that it holds the state.
   func notifySuccessors(_ effects: inout [Effect]) {
     guard let successorsWithState else { return }
     for member in settings.members.replicas where !successorsWithState.contains(member) {
       effects.append(.send(epochMessage, to: .replica(member)))
-      // A member whose announcement was lost repeats it in answer to STATUS.
+      // The member's confirmation may have been lost. A STATUS message prompts the member to repeat
+      // it.
       if !settings.usesLegacy(.noRecoveryAcrossEpochs) {
         effects.append(.send(.status(status), to: .replica(member)))
       }
     }
   }
 
-  /// After a restart, a former member finds out again whether its successors hold the state.
+  /// Makes a removed replica, after a restart, check again which new members hold the state.
   mutating func resumeServing() {
     if !settings.usesLegacy(.noRecoveryAcrossEpochs), successorsWithState.isNil, view.epoch > 0,
       !ownCheckpoints.isEmpty

@@ -1,11 +1,12 @@
 /// The cluster's membership, which is part of the replicated state and changes by agreement (not in
 /// the paper).
 extension Replica {
-  /// Whether the replica is a member of its current epoch, rather than a spare or a removed
-  /// replica.
+  /// Whether the replica belongs to the current membership; false if it has not joined the cluster
+  /// yet or has been removed.
   public var isMember: Bool { @inline(__always) get { settings.members.contains(id) } }
 
-  /// The next membership, if a reconfiguration has been executed but its epoch has not begun.
+  /// The next membership, if a reconfiguration request has been executed but has not taken effect
+  /// yet.
   public var pendingMembers: Membership? {
     state.epochs.last.flatMap { $0.epoch > view.epoch ? $0 : nil }
   }
@@ -39,7 +40,8 @@ extension Replica {
     let longestHistory: [Membership] =
       state.epochs.count >= epochProofs.count ? state.epochs : epochProofs.map(\.members)
     guard longestHistory.count < view.epoch else { return longestHistory }
-    // Without the hand-over rules an epoch can begin without its proof, so neither list is complete.
+    // If the user has disabled reconfiguration rules, an epoch can begin without its proof. Both
+    // `state.memberships` and `epochProofs` may then be incomplete, so merge them.
     let candidates: [Membership] = epochProofs.map(\.members) + state.epochs
     return (1...view.epoch).map { epoch in
       candidates.first { $0.epoch == epoch } ?? settings.members
@@ -53,14 +55,14 @@ extension Replica {
       ? needs : Thresholds(lookUpMembers(at: n).cluster, without: settings.rulesOff)
   }
 
-  /// Updates `epochEnd` and the membership for the current epoch, and recounts the votes if the
+  /// Updates the current epoch's membership and last sequence number, and recounts the votes if the
   /// members have changed.
   mutating func updateMembership() {
     epochEnd =
       isOff(.oldVotesVoid) ? SequenceNumber(.max) : pendingMembers?.since ?? SequenceNumber(.max)
     if epochEnd.number < .max {
-      // CHECKPOINTs above the end of an epoch do not count, like all other votes from that epoch
-      // above its end.
+      // Discard CHECKPOINTs beyond the epoch's last sequence number, because the current members'
+      // votes do not count there.
       checkpoints.removeAll { [epochEnd] in $0.sequence > epochEnd }
     }
     let members = view.epoch == 0 ? settings.initialMembers : membershipHistory[view.epoch - 1]
@@ -81,8 +83,8 @@ extension Replica {
       reportDetail(result, &effects)
       return "refused: \(reason)"
     }
-    // The next checkpoint is the same at every replica, and is within the watermarks because the
-    // log size L is a multiple of the interval K.
+    // The change takes effect at the next checkpoint, which is the same at every replica. It lies
+    // within the watermarks, because the log size is a multiple of the checkpoint interval.
     let interval = settings.checkpointInterval
     let checkpoint = SequenceNumber((n.number + interval - 1) / interval * interval)
     let next = members.applying(change, since: isOff(.changeAtCheckpoint) ? n : checkpoint)

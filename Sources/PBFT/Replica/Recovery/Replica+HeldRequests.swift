@@ -1,8 +1,8 @@
 /// Rebuilding a batch from requests that the replica already holds, so that it fetches only missing
 /// batches (§4.4).
 extension Replica {
-  /// The maximum number of multi-request batches to try against a digest before fetching the batch
-  /// instead.
+  /// The maximum number of request combinations to try when rebuilding a batch from its digest,
+  /// before fetching the batch instead.
   private static let maxCandidateBatches: Int = 400
 
   /// The batch with this digest, if it is in the log or consists of waiting requests.
@@ -47,7 +47,8 @@ extension Replica {
     }
   }
 
-  /// Whether a view that began with a NEW-VIEW still lacks the requests of a PRE-PREPARE.
+  /// Whether the current view began with a NEW-VIEW and the replica still lacks the batch of an
+  /// accepted PRE-PREPARE.
   @inline(__always)
   var isFetchingReproposals: Bool { !newView.isNil && isBatchMissing }
 }

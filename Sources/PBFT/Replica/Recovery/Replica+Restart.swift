@@ -125,8 +125,8 @@ extension Replica {
 }
 
 extension StableStorage {
-  /// Returns a failed rule result for each view, vote, checkpoint or execution that a crashing
-  /// replica has not written to this disk.
+  /// Returns a violation for each view, vote, checkpoint or execution that `replica` has in memory
+  /// but has not written to this disk.
   public func durabilityViolations(of replica: Replica) -> [RuleResult] {
     var results: [RuleResult] = []
     if view < replica.view || (view == replica.view && isActive != replica.isActive) {
@@ -174,7 +174,9 @@ extension StableStorage {
 }
 
 extension Replica {
-  /// Writes a record that the next message depends on, if disk writes are simulated and `rule` is
+  /// Writes a record to disk ahead of the message that depends on it.
+  ///
+  /// Nothing is written unless disk writes are simulated and `rule`, which requires the write, is
   /// enabled.
   @inline(__always)
   func write(_ rule: Rule, _ record: @autoclosure () -> StableRecord?, _ effects: inout [Effect]) {

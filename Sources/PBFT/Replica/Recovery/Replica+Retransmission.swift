@@ -10,8 +10,8 @@ extension Replica {
       return true
     }
     if let last = ownCheckpoints.last, last.sequence > low { return true }
-    // Slots executed in an earlier view count too, because other replicas may need this replica's
-    // votes in the current view.
+    // Include uncommitted slots that were already executed in an earlier view, because other
+    // replicas may need this replica's votes for them in the current view.
     if log.slots.contains(where: { [low] in $0.sequence > low && $0.handledPhase < .committed }),
       !settings.forwardsDecisions || lacksVotes
     {
@@ -22,8 +22,8 @@ extension Replica {
 
   /// Keeps the resend timer running while messages are missing, and restarts it on progress.
   ///
-  /// The replica therefore asks only after a full period without progress, and an idle cluster has
-  /// no timer running.
+  /// The replica therefore asks for retransmissions only after a full period without progress, and
+  /// an idle cluster has no timer running.
   @inline(__always)
   mutating func updateResendTimer(_ effects: inout [Effect]) {
     if currentProgress == progressAtResendTimerStart, !resendToken.isNil { return }
@@ -36,7 +36,7 @@ extension Replica {
 
   private mutating func restartResendTimer(_ effects: inout [Effect]) {
     if hasProgressed { periodsWithoutProgress = 0 }
-    // Test the common case first, because calling `isSomethingMissing` copies the replica.
+    // Test the common case first, because calling `isMissingMessages` copies the replica.
     if (isMember && !waiting.isEmpty && periodsWithoutProgress == 0) || isSomethingMissing {
       setResendTimer(&effects)
     } else if resendToken != nil {
@@ -110,10 +110,10 @@ extension Replica {
     if settings.usesMACs { sendNewView(&effects) }
   }
 
-  /// Sends a STATUS over a restored link, as each end of a new connection would (not in the paper).
+  /// Sends a STATUS (a summary of this replica's progress) to a peer whose link has been restored
+  /// (not in the paper).
   ///
-  /// If no replica is waiting for the messages lost during the outage, the loss would otherwise go
-  /// undetected.
+  /// The exchange reveals messages lost during the outage, even if no replica is waiting for them.
   mutating func handleReconnection(
     _ peer: ReplicaID, isBidirectional: Bool, _ effects: inout [Effect]
   ) {
@@ -161,7 +161,8 @@ extension Replica {
     if !settings.members.contains(status.replica), view.epoch > 0,
       !settings.usesLegacy(.noRecoveryAcrossEpochs)
     {
-      // A former member needs no votes; its STATUS asks whether this replica holds the state.
+      // A removed replica needs no votes. It sends STATUS only to learn whether this replica holds
+      // the new epoch's state.
       if canServeEpoch { effects.append(.send(epochMessage, to: recipient)) }
       return .accepted(
         .statusHelps,
@@ -171,8 +172,8 @@ extension Replica {
       if settings.usesMACs { resendAcknowledgements(to: status.replica, &effects) }
       if isActive {
         if let newView { resend(.newView(newView), to: status.replica, &effects) }
-        // Also send the new view's votes, which the receiver buffers. If it asked for them only
-        // after entering the view, its view-change timer could expire first.
+        // Also send the new view's votes, which the receiver buffers. If the receiver had to
+        // request them after entering the view, its view-change timer could expire first.
         resendVotes(to: status, missing: [], &effects)
       } else if let ownViewChange = viewChangeToResend {
         effects.append(.send(ownViewChange, to: recipient))
@@ -207,11 +208,11 @@ extension Replica {
       Values(.replica, status.replica.index, .have, effects.count - initialEffectCount))
   }
 
-  /// Resends the proposals and votes that the sender of a STATUS is missing.
+  /// Resends the PRE-PREPAREs and votes that the sender of a STATUS is missing.
   ///
-  /// The first STATUS gets only this replica's own messages. A repeated STATUS also gets other
-  /// replicas' votes, since those voters may be down or in another view, and the PRE-PREPAREs of
-  /// executed batches. Signed messages can be forwarded, but messages with MACs cannot: see
+  /// In answer to a first STATUS, this replica resends only its own messages. For a repeated
+  /// STATUS, it also forwards the PRE-PREPAREs of executed batches and the votes of other replicas,
+  /// which may be down or in another view. Messages with MACs cannot be forwarded: see
   /// ``resend(_:to:_:)``.
   private func resendVotes(
     to status: Status, missing missingMessages: [MissingMessages], _ effects: inout [Effect]
@@ -240,8 +241,10 @@ extension Replica {
     }
   }
 
-  /// Resends a logged message; with MACs, only this replica's own messages, since the receiver
-  /// rejects forwarded MACs (§5.2).
+  /// Resends a logged message to `receiver`.
+  ///
+  /// With MACs, other replicas' messages are skipped, because the receiver would reject them as
+  /// forwarded (§5.2).
   func resend(_ message: Message, to receiver: ReplicaID, _ effects: inout [Effect]) {
     guard !settings.usesMACs || message.author == .replica(id) else { return }
     effects.append(.send(reauthenticated(message, for: receiver), to: .replica(receiver)))

@@ -6,19 +6,22 @@ extension Replica {
 
   /// The highest checkpoint above `lastExecuted` that 2f + 1 replicas agree on, or nil.
   ///
-  /// f + 1 replicas suffice if the checkpoint is above the high watermark or decision forwarding is
-  /// on.
+  /// f + 1 replicas suffice if the checkpoint is above the high watermark, or if the cluster
+  /// forwards committed batches to lagging replicas.
   @inline(__always)
   var checkpointAhead: (SequenceNumber, Digest)? {
     var best: (SequenceNumber, Digest)?
-    // Executions on top of a state that is being replaced by a transfer do not count.
+    // If a state transfer is replacing the state at an earlier checkpoint, the executions after
+    // that checkpoint cannot be trusted.
     let lastTrustedSequence = min(lastExecuted, transfer?.sequence ?? lastExecuted)
     for checkpoint in checkpoints
     where checkpoint.sequence > lastTrustedSequence && checkpoint.sequence > best?.0 ?? .zero {
-      // Any f + 1 senders include a correct replica (TOCS 2002, §4.4; the 1999 proof has 2f + 1).
+      // f + 1 matching CHECKPOINTs include one from a correct replica (TOCS 2002, §4.4), whereas
+      // the 1999 paper's proof needs 2f + 1.
       let needs = thresholds(at: checkpoint.sequence)
-      // With decision forwarding, f + 1 always suffice: MACs cannot prove a stable checkpoint to
-      // others, and a replica that got its state by transfer has no batches to send in DECIDED.
+      // If the cluster forwards committed batches, f + 1 CHECKPOINTs always suffice. MACs cannot
+      // prove a stable checkpoint to others, and a replica that got its state by transfer has no
+      // batches to forward.
       let needed =
         isAboveWindow(checkpoint.sequence) || settings.forwardsDecisions
         ? needs.stateTransfer : needs.stable
@@ -35,8 +38,8 @@ extension Replica {
     n > high && !settings.ignoresHighWatermark
   }
 
-  /// Starts a state transfer if f + 1 replicas vouch for a checkpoint above H, which the log can
-  /// never reach (TOCS 2002, §6.2.2).
+  /// Starts a state transfer if f + 1 replicas vouch for a checkpoint above the high watermark,
+  /// which this replica cannot reach from its log (TOCS 2002, §6.2.2).
   ///
   /// `checkpoint` has just arrived, and `voteCount` replicas have sent a matching CHECKPOINT.
   mutating func fetchStateIfBehind(
@@ -48,8 +51,9 @@ extension Replica {
         high.number)
       reportDetail(.notYet(.checkpointVouched, values), &effects)
     }
-    // With MACs, fetch after one resend period: key changes lose messages even in a healthy
-    // cluster, and waiting a second period would cause a view change.
+    // With MACs, also fetch the state once the resend timer has expired without progress. Key
+    // refreshes lose messages even in a healthy cluster, and waiting for a second expiry would
+    // cause a view change.
     let hasWaited: Bool = settings.usesMACs && periodsWithoutProgress > 0
     guard let (n, digest) = checkpointAhead, isAboveWindow(n) || hasWaited else { return }
     startTransfer(n, digest, &effects)
@@ -66,8 +70,8 @@ extension Replica {
     let otherHolders = holders.filter { $0 != id }
     guard !otherHolders.isEmpty, isOn(.stateTransfer) else { return }
     if settings.executesTentatively { rollBack(&effects) }
-    // Failed attempts count for a later checkpoint too, or a faulty replica that always vouches first
-    // would be the only one asked.
+    // Keep the attempt count when switching to a later checkpoint. Otherwise a faulty replica that
+    // always sends its CHECKPOINT first would be the only source ever asked.
     let attempt: Int = settings.usesLegacy(.askingOneSourceAtATime) ? 0 : transfer?.attempt ?? 0
     transfer = Transfer(sequence: n, digest: digest, sources: otherHolders, attempt: attempt)
     // Stop the request timer during the transfer (not in the paper). A timer for the NEW-VIEW keeps
@@ -179,8 +183,7 @@ extension Replica {
       {
         return .forgedRequest(request)
       }
-      // The clock reading is part of the batch, so it could not be checked when the PRE-PREPARE
-      // arrived alone.
+      // Check the batch's clock reading here, because the PRE-PREPARE arrived without its batch.
       if isOn(.clockNear), !isReproposed(log[at: n]), !isClockSettled(of: batch, at: n),
         let result = rejectionOfClock(in: batch)
       {
@@ -255,7 +258,7 @@ extension Replica {
       sequence: n, digest: digest, replica: id, in: members(at: n).epoch, by: checkpointSigner)
     publishCheckpoint(checkpoint, snapshot, &effects)
     if !epochProofs.isEmpty { announceEpoch(&effects) }
-    // The checkpoint that ends the epoch was stable before its state arrived.
+    // Complete a reconfiguration whose checkpoint became stable before its state arrived.
     if epochEnd <= low { handOver(&effects) }
     execute(&effects)
     updateTimer(&effects)
@@ -266,8 +269,8 @@ extension Replica {
     }
   }
 
-  /// Fetches the state at n if this replica lacks it, disagrees with the quorum's digest, or built
-  /// on a corrupt state (not in the paper).
+  /// Fetches the state at n if this replica lacks it, has a different digest for it, or computed it
+  /// from a corrupt state (not in the paper).
   mutating func repairState(
     at n: SequenceNumber, _ digest: Digest, from sources: [ReplicaID]?, _ effects: inout [Effect]
   ) {

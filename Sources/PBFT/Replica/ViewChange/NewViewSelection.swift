@@ -23,13 +23,14 @@ public struct Selection: Hashable, Sendable {
   public let maxS: SequenceNumber
   /// The proof of the checkpoint at min-s.
   public let stable: StableProof
-  /// A row for each sequence number above min-s up to max-s.
+  /// The chosen digest for each sequence number above min-s, up to max-s.
   public let rows: [Row]
   /// The count of sequence numbers up to max-s that have no row because of the `maxRows` limit.
   public let omittedRowCount: Int
   /// The accepted NEW-VIEW's set *O* if it differs from the set computed from V, otherwise nil.
   ///
-  /// Such a NEW-VIEW is accepted only with the rule `new-view-computed` disabled.
+  /// Such a NEW-VIEW is accepted only if the user has disabled the check of O (the rule
+  /// `new-view-computed`).
   public internal(set) var unverifiedPrePrepares: [PrePrepare]?
 
   /// The sequence numbers and digests that the new view actually starts with.
@@ -37,7 +38,8 @@ public struct Selection: Hashable, Sendable {
     unverifiedPrePrepares?.map { ($0.sequence, $0.digest) } ?? rows.map { ($0.sequence, $0.digest) }
   }
 
-  /// The maximum number of rows, equal to the largest allowed log size.
+  /// The maximum number of sequence numbers that a new view re-proposes, equal to the largest
+  /// allowed log size.
   ///
   /// The limit matters only with the watermarks disabled, when one PRE-PREPARE for n = 1,000,000
   /// would produce a million rows.
@@ -47,7 +49,8 @@ public struct Selection: Hashable, Sendable {
   ///
   /// The VIEW-CHANGEs must have been found valid.
   public init(from viewChanges: [ViewChange], rulesOff: RuleSet) {
-    // min-s is the latest stable checkpoint in V, max-s the highest sequence number in a P of V (§4.4).
+    // min-s is the latest stable checkpoint in V, and max-s is the highest sequence number of any
+    // prepared certificate in V (§4.4).
     var stable = StableProof.start
     for viewChange in viewChanges where viewChange.stable.sequence > stable.sequence {
       stable = viewChange.stable
@@ -160,8 +163,8 @@ extension Selection {
 
   /// Chooses the new view's re-proposals from VIEW-CHANGEs that have already been validated.
   ///
-  /// Signed certificates always give a decision. Unproven claims, used with MACs, are compared with
-  /// each other and may not suffice.
+  /// Signed VIEW-CHANGEs always yield a decision. VIEW-CHANGEs with MACs carry no proofs and must
+  /// corroborate one another, so more may be needed.
   public static func choose(
     from viewChanges: [ViewChange], by members: Membership, logSize: Int, rulesOff: RuleSet
   ) -> Choice {

@@ -9,7 +9,7 @@ extension Replica {
     } else {
       adopt(selection.stable, &effects)
     }
-    // Adopting the checkpoint may have ended the epoch, and with it this view.
+    // Adopting the checkpoint may have completed a reconfiguration, which ends this view.
     guard view == newView.view else { return }
     // The replicas redo the three phases for the PRE-PREPAREs of O, from min-s to max-s. A replica
     // skips any outside its own watermarks (not in the paper).
@@ -20,7 +20,8 @@ extension Replica {
     }
     // O has only digests. A replica that lacks a batch gets it from another replica.
     fetchMissingBatches(&effects)
-    // `lastExecuted` and the table of last replies prevent a second execution.
+    // Redoing the phases executes no request twice, because of `lastExecuted` and the last-reply
+    // table.
     advanceAllPhases(&effects)
     resumeRequests(&effects)
     receiveBufferedMessages(&effects)
@@ -31,7 +32,7 @@ extension Replica {
   private mutating func reset(entering newView: NewView, _ effects: inout [Effect]) {
     let v: View = newView.view
     assert(v.epoch == view.epoch && satisfies(.newViewCurrent, canEnter(v)))
-    // If the others have started this view without the replica, its timeout returns to T.
+    // If the replica was not itself changing to this view, its timeout returns to the base value T.
     if isActive || view != v { consecutiveTimeouts = 0 } else { keepBackOff() }
     leaveView(for: v, &effects)
     // The paper keeps old votes until a stable checkpoint; later VIEW-CHANGEs need only the certificates.
@@ -44,11 +45,14 @@ extension Replica {
     epochState.sendersAboveWindow = 0
   }
 
-  /// If min-s is above its stable checkpoint, the replica takes that proof and discards its log up to min-s (§4.4).
+  /// Adopts a stable checkpoint, such as min-s of a new view, if it is later than the replica's own
+  /// (§4.4).
+  ///
+  /// The replica discards its log up to that checkpoint, and fetches the state if needed.
   mutating func adopt(_ received: StableProof, _ effects: inout [Effect]) {
     let n: SequenceNumber = received.sequence
     guard n > low, let digest = received.digest else { return }
-    // A Byzantine sender may have added invalid CHECKPOINTs to C.
+    // A Byzantine sender may have added invalid CHECKPOINTs to the proof.
     let proof: StableProof =
       isOn(.stableProof)
       ? received.keepingValidCheckpoints(from: members(at: n), for: id) : received
@@ -67,15 +71,16 @@ extension Replica {
     if d == Batch.null.digest { log[at: n].add(.null) }
     if !log[at: n].hasBatch, let batch = localBatch(with: d) { log[at: n].add(batch) }
     guard acceptsClockOfReproposal(at: n, &effects) else { return }
-    // The batch has prepared before, so a backup votes even if it must still fetch it.
+    // The batch prepared in an earlier view, so a backup sends its PREPARE even if it has yet to
+    // fetch the batch.
     if !isPrimary { sendPrepare(for: n, &effects) }
     if isPrimary, settings.usesMACs { recordPrePrepared(prePrepare) }
   }
 
   /// Resumes the waiting requests in a new view (not in the paper).
   ///
-  /// The primary marks the requests outside O for proposal; a backup relays its requests and starts
-  /// its timer.
+  /// The primary marks the requests that the NEW-VIEW did not re-propose as needing a sequence
+  /// number. A backup relays its requests to the primary and starts its timer.
   mutating func resumeRequests(_ effects: inout [Effect]) {
     for request in log.slots.flatMap({ $0.batch?.requests ?? [] }) { enqueue(request) }
     let orderedRequests: [Request] = log.slots.filter { !isSequenceConsumed($0.sequence) }.flatMap {

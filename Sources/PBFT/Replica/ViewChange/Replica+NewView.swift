@@ -34,7 +34,7 @@ extension Replica {
   /// ⟨NEW-VIEW, v, V, O⟩: the primary starts view v (§4.4).
   mutating func receive(_ newView: NewView, _ effects: inout [Effect]) -> RuleResult {
     let (v, i) = (newView.view, newView.replica)
-    // Another replica may forward the primary's own NEW-VIEW to it.
+    // The primary ignores its own NEW-VIEW when another replica sends it back.
     if i == id, newView == self.newView { return .oldNewView(v, ownView: view, isRedundant: true) }
     // The NEW-VIEW must come from the primary of v.
     guard v > View(0), i != id, satisfies(.newViewFromPrimary, i == settings.primary(of: v)) else {
@@ -44,9 +44,9 @@ extension Replica {
       return .oldNewView(v, ownView: view, isRedundant: v < enteredView || newView == self.newView)
     }
     if settings.usesMACs { return receiveWithClaims(newView, &effects) }
-    // V has valid VIEW-CHANGEs for v from 2f + 1 different replicas.
+    // Check that V has valid VIEW-CHANGEs for v from 2f + 1 different replicas.
     if let result = checkViewChanges(in: newView) { return result }
-    // O is correct: the backup repeats the primary's computation.
+    // Check O by repeating the primary's computation.
     let selection = Selection(from: newView.viewChanges, rulesOff: settings.rulesOff)
     if let result = checkPrePrepares(in: newView, against: selection) { return result }
     return accept(newView, selection, &effects)

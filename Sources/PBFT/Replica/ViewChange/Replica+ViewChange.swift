@@ -9,9 +9,10 @@ extension Replica {
     if settings.usesMACs {
       sendViewChangeWithClaims(after: previous, &effects)
     } else {
-      // P also has the certificates whose batch arrived only after the replica had left their view.
+      // Save the certificates again, so that P includes those whose batch arrived after the replica
+      // had left their view.
       log.keepCertificates(in: settings)
-      // `stable` is n, the last stable checkpoint, with its proof C.
+      // `stableProof` supplies the message's n (the last stable checkpoint) and C (its proof).
       let prepared: [PreparedProof] = preparedCertificates(&effects)
       multicast(
         ViewChange(view: v, stable: stable, prepared: prepared, replica: id, by: signer), &effects)
@@ -19,7 +20,9 @@ extension Replica {
     actOnViewChanges(&effects)
   }
 
-  /// Stops working in the current view; every move to another view of the epoch begins here.
+  /// Stops working in the current view and moves to view v without entering it.
+  ///
+  /// Every change of view, other than by reconfiguration, starts with this call.
   mutating func leaveView(for v: View, _ effects: inout [Effect]) {
     if settings.hasOptimisations { discardTentativeWork(&effects) }
     // Save the prepared certificates of the view that is ending.

@@ -11,8 +11,9 @@ extension Replica {
     settings.viewChangeTimeout.doubled(isOff(.backOff) ? 0 : failedViews - 1)
   }
 
-  /// *k*, the number of consecutive timeouts; joining a view change counts as a first timeout
-  /// (§4.5.2).
+  /// The number of consecutive view-change timeouts, which determines the back-off (§4.5.2).
+  ///
+  /// Joining other replicas' view change counts as a first timeout.
   @inline(__always)
   var failedViews: Int {
     if settings.usesLegacy(.backOffByViews) { return view.number - lastExecutionView.number }
@@ -38,7 +39,8 @@ extension Replica {
     startTimer(.request(oldest), .timerStarted(on: oldest, for: timeout), &effects)
   }
 
-  /// The wait for the NEW-VIEW starts with 2f + 1 VIEW-CHANGEs for this view or higher ones (§4.5.2).
+  /// Starts the timer that waits for the NEW-VIEW, once the replica has 2f + 1 VIEW-CHANGEs for
+  /// this view or higher ones (§4.5.2).
   mutating func startNewViewTimerIfNeeded(_ effects: inout [Effect]) {
     let have: Int = viewChanges.count { $0.view >= view }
     let result: RuleResult = .newViewTimer(

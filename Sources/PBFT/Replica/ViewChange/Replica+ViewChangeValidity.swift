@@ -8,7 +8,7 @@ extension Replica {
     }
     let n: SequenceNumber = stable.sequence
     guard n >= .zero else { return .negativeCheckpoint(n) }
-    // C has 2f + 1 valid CHECKPOINTs for n. The initial state needs no proof.
+    // C must have 2f + 1 valid CHECKPOINTs for n. The initial state needs no proof.
     if n > .zero, isOn(.stableProof) {
       let (have, need) = (validCheckpoints(in: stable), thresholds(at: n).stable)
       guard have >= need, stable.digest != nil else {
@@ -42,7 +42,8 @@ extension Replica {
     return countDistinct(valid.map(\.replica))
   }
 
-  /// A certificate has a PRE-PREPARE of an earlier view, signed by its primary, and 2f valid PREPAREs.
+  /// Returns whether a certificate has a PRE-PREPARE from a view before v, signed by that view's
+  /// primary, and 2f valid PREPAREs.
   private func isValid(_ proof: PreparedProof, before v: View) -> Bool {
     guard proof.view >= View(0), proof.view < v, proof.view.epoch == v.epoch else { return false }
     let primary: ReplicaID = members(of: proof.view).primary(of: proof.view)

@@ -1,4 +1,5 @@
-/// The state of a replica's view-change timer: running for a purpose, or stopped for a reason.
+/// The state of a replica's view-change timer, with the event that it waits for or the reason why
+/// it is stopped.
 ///
 /// Only the simulation knows the expiry time.
 public enum TimerState: Hashable, Sendable {
@@ -21,7 +22,9 @@ public enum TimerState: Hashable, Sendable {
     /// The replica has too few VIEW-CHANGEs for the view that it is changing to, or for higher
     /// views.
     case fewViewChanges(have: Int, need: VoteRequirement)
-    /// The timer has not been started since a rule was toggled, or since it expired with the rule
+    /// The timer could run but has not been started.
+    ///
+    /// This happens after the user enables or disables a rule, or after an expiry with the rule
     /// `timeout` disabled.
     case unset
     /// Every waiting request is blocked by an earlier request from the same client that has not
@@ -53,9 +56,9 @@ extension Replica {
       return have >= need.effectiveCount || isOff(.newViewTimer)
         ? nil : .fewViewChanges(have: have, need: need)
     }
-    // A backup's timer runs (§4.4). The primary's runs only once f others have requested a higher
-    // view (not in the paper): the remaining backups may have executed the request and never time
-    // out.
+    // In the paper only backups run the timer (§4.4). Here the primary runs it too once f other
+    // replicas have requested a higher view, because the remaining backups may have executed the
+    // request and so never time out.
     if isPrimary, !othersRequestHigherView { return .leads }
     // A delay caused by this replica's own state transfer is not the primary's fault (not in the
     // paper).
