@@ -23,8 +23,8 @@ extension World {
 
   /// Returns the sequence numbers for which the user can query a replica's progress.
   ///
-  /// The range starts above the replica's h and includes its next sequence number. It also includes
-  /// those in use at other replicas, which may be exactly the ones that it lacks.
+  /// The range starts above the replica's low watermark and includes its next sequence number. It
+  /// also includes those in use at other replicas, because this replica may have missed them.
   package func queryableSequences(at id: ReplicaID) -> ClosedRange<Int> {
     let replica: ReplicaSummary = summary(of: id)
     let last: Int = max(

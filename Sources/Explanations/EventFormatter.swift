@@ -9,17 +9,20 @@ package struct EventFormatter: Hashable, Sendable {
   /// The digests that are named A, B, …, in the order of their first PRE-PREPARE.
   package var digests: DigestList
   package var cluster: Cluster
-  /// The settings that change the wording, such as MACs; `cluster` has the current size.
+  /// The settings that affect the wording, such as the use of MACs.
+  ///
+  /// For the cluster size use `cluster`, which follows reconfigurations.
   package var settings: Settings = Settings()
   /// The protocol whose events are formatted.
   package var `protocol` = ReplicationProtocol.pbft
-  /// The cluster sizes of earlier epochs, so that events from those epochs are described with their
-  /// own thresholds.
+  /// The cluster sizes before each reconfiguration, so that older events are described with the
+  /// quorum sizes of their time.
   package var earlierClusters: [Cluster] = []
   /// Whether times are rounded to a hundredth of a second, as on screen, instead of exact to the
   /// microsecond.
   package var roundsTimes: Bool
-  /// Whether messages are labelled in the stable format of the plain trace, which has `n1` for `seq 1`.
+  /// Whether messages use the stable notation of the plain-text trace, which writes `n1` instead of
+  /// `seq 1`.
   var usesTraceNotation: Bool = false
 
   package init(digests: DigestList = [], cluster: Cluster = .four, roundsTimes: Bool = false) {
@@ -28,7 +31,8 @@ package struct EventFormatter: Hashable, Sendable {
     self.roundsTimes = roundsTimes
   }
 
-  /// Creates a formatter with the request labels, protocol and settings of a simulation.
+  /// Creates a formatter with a simulation's protocol and settings, and the letters (A, B, …) that
+  /// label its requests.
   package init(_ world: World, roundsTimes: Bool = false) {
     self.init(digests: world.requestLabels, cluster: world.cluster, roundsTimes: roundsTimes)
     earlierClusters = world.earlierClusters
@@ -43,8 +47,8 @@ package struct EventFormatter: Hashable, Sendable {
     cluster = members.cluster
   }
 
-  /// Returns a digest's display name: its label (A, B, …), `null`, `made-up`, or else its first
-  /// four hexadecimal digits.
+  /// Returns a digest's display name: a letter (A, B, …), `null`, `made-up` if it is fabricated, or
+  /// else four hexadecimal digits.
   package func name(of digest: Digest) -> String {
     if digest == Batch.null.digest { return null }
     if let index = digests.firstIndex(of: digest) { return DigestLetters.name(of: index) }
@@ -56,8 +60,10 @@ package struct EventFormatter: Hashable, Sendable {
     isMadeUp(digest) ? "a made-up digest" : name(of: digest)
   }
 
-  /// Whether `digest` is the one that faulty nodes fabricate; false once it has been proposed and
-  /// so has a label.
+  /// Whether `digest` is the fixed digest that faulty nodes fabricate.
+  ///
+  /// The result is false once that digest has been proposed, because it is then shown as a letter
+  /// like any other.
   package func isMadeUp(_ digest: Digest) -> Bool {
     digest == Self.bogusDigest && digests.firstIndex(of: digest) == nil
   }
@@ -78,7 +84,7 @@ package struct EventFormatter: Hashable, Sendable {
   /// The protocol's vocabulary, such as "view" or "ballot".
   package var terms: Terminology { `protocol`.terms }
 
-  /// A view in a sentence: `view 1`, or in Multi-Paxos `ballot 1.1`.
+  /// Returns a view's name for use in a sentence: `view 1`, or `ballot 1.1` in Multi-Paxos.
   func label(_ view: View) -> String { "\(terms.view) \(view.name)" }
 
   private static let clientNames: Set<String> = Set((0...255).map { ClientID($0).description })
@@ -97,7 +103,7 @@ package struct EventFormatter: Hashable, Sendable {
   /// The name of the null request in the command language.
   package var null: String { "null" }
 
-  /// Returns the name of an unlabelled digest, given its first eight bytes: `made-up` or four
+  /// Names a digest that has no display letter, given its first eight bytes: `made-up` or four
   /// hexadecimal digits.
   private static func name(ofUnlabelled prefix: UInt64) -> String {
     prefix == bogusDigest.first
@@ -129,6 +135,7 @@ package struct EventFormatter: Hashable, Sendable {
 }
 
 extension World {
-  /// A formatter that uses this simulation's request labels and settings.
+  /// A formatter that uses this simulation's settings and the letters (A, B, …) that label its
+  /// requests.
   package var formatter: EventFormatter { EventFormatter(self) }
 }

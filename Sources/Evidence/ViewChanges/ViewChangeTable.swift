@@ -1,18 +1,22 @@
 package import PBFT
 package import Simulation
 
-/// One view change as a table, without any layout.
+/// The data of a table that shows one view change.
 ///
-/// It has a row for each replica's report, a column for each sequence number, and the new primary's result below them.
-/// Each row also has the deliveries of its message. A report is a VIEW-CHANGE in PBFT, a DO-VIEW-CHANGE in VR and a
-/// PROMISE in Multi-Paxos.
+/// Each replica has a row for the message in which it reports its log: a VIEW-CHANGE in PBFT, a
+/// DO-VIEW-CHANGE in VR or a PROMISE in Multi-Paxos. The new primary's proposals follow in a result
+/// row. The columns show the sequence numbers, and the delivery of each row's message.
 package struct ViewChangeTable: Sendable {
   package enum RowID: Hashable, Sendable {
-    /// The row of a replica's VIEW-CHANGE or its equivalent; `version` numbers a Byzantine
-    /// replica's differing messages from zero.
+    /// The row of a replica's VIEW-CHANGE or its equivalent.
+    ///
+    /// If a Byzantine replica sent several different ones, `version` is the zero-based index among
+    /// them.
     case report(ReplicaID, version: Int)
-    /// The row of a NEW-VIEW or its equivalent; the value numbers a Byzantine primary's differing
-    /// messages from zero.
+    /// The row of a NEW-VIEW or its equivalent.
+    ///
+    /// If a Byzantine primary sent several different ones, the value is the zero-based index among
+    /// them.
     case result(Int)
   }
 
@@ -23,14 +27,14 @@ package struct ViewChangeTable: Sendable {
     case rejected(View)
     /// A Byzantine replica omitted part of its genuine VIEW-CHANGE.
     case altered
-    /// The replica's twin (second instance) sent the message.
+    /// The replica runs twice, and its second copy (the twin) sent the message.
     case sentByTwin
     case notStarted, crashed
     /// The replica entered the view, or moved on to a later one, without sending a VIEW-CHANGE or
     /// its equivalent.
     case entered, movedOn(View)
-    /// The new primary has sent nothing yet; the row shows the result of the messages collected so
-    /// far.
+    /// The new primary has not announced the view yet; the row shows what it would propose from the
+    /// messages collected so far.
     case provisional
     case sent, withheld
   }
@@ -47,7 +51,8 @@ package struct ViewChangeTable: Sendable {
     /// The NEW-VIEW proposes this digest (nil if it proposes none), but V requires a different
     /// proposal.
     case wrong(Digest?)
-    /// With MACs: another VIEW-CHANGE is needed to decide.
+    /// With MACs: the new primary needs another VIEW-CHANGE before it can choose a proposal for
+    /// this sequence number.
     case undecided
   }
 
@@ -70,14 +75,15 @@ package struct ViewChangeTable: Sendable {
     package let id: RowID
     package let sender: ReplicaID
     package var status: Status
-    /// Whether the entries are known; a replica that has sent no report has none.
+    /// Whether `entries` is known; false for a replica that has not sent its VIEW-CHANGE or
+    /// equivalent.
     package var hasEntries: Bool = false
     /// The stable checkpoint in PBFT.
     package var checkpoint: SequenceNumber?
     /// The last view in which a VR replica was in normal operation.
     package var lastNormalView: View?
     package var entries: [SequenceNumber: Entry] = [:]
-    /// Whether the new primary computed its result without this row's message.
+    /// Whether the new primary computed its proposals without this row's message.
     package var isUnused: Bool = false
     package var deliveries: [Column: Delivery] = [:]
     /// The step at which the row's message was sent.
@@ -90,18 +96,19 @@ package struct ViewChangeTable: Sendable {
   package let record: ViewChangeRecord
   /// Whether a replica has requested the view; if not, the table previews the next view.
   package let hasBegun: Bool
-  /// Every view that has been asked for, in order.
+  /// Every view to which a view change has been requested, in order.
   package let views: [View]
   /// The new primary; nil before the first election of Multi-Paxos, where any replica may become
   /// the leader.
   package let primary: ReplicaID?
   package let members: [ReplicaID]
+  /// The rows for the replicas' VIEW-CHANGEs or their equivalents.
   package internal(set) var reports: [Row] = []
   package internal(set) var results: [Row] = []
-  /// The delivery columns, with the new primary's first.
+  /// The columns that show each message's delivery to a recipient, starting with the new primary.
   package internal(set) var columns: [Column] = []
   package private(set) var sequences: [SequenceNumber] = []
-  /// In PBFT, how each of the results follows from V.
+  /// In PBFT, how the proposals in each NEW-VIEW row follow from the VIEW-CHANGEs (the set V).
   package internal(set) var derivations: [NewViewDerivation] = []
   /// The count of view-change votes at each running replica that has not entered the view yet.
   package private(set) var voteCounts: [ReplicaID: VoteCount] = [:]
@@ -116,8 +123,8 @@ package struct ViewChangeTable: Sendable {
 
   /// Builds the table for `requestedView`, if a change to that view has begun.
   ///
-  /// Otherwise the table shows the latest view change or, if there is none, previews the first.
-  /// `pastEvents` comes from an `EventArchive` of view changes.
+  /// Otherwise the table shows the latest view change or, if there has been none, a preview of the
+  /// change to the next view. `pastEvents` comes from an `EventArchive` of view changes.
   package init(of requestedView: View?, _ pastEvents: ArraySlice<TraceEvent>, in world: World) {
     let recordedViews: (all: [View], latest: View?) = ViewChangeRecord.views(in: pastEvents)
     views = recordedViews.all.filter { $0 > View(0) }
@@ -180,7 +187,8 @@ package struct ViewChangeTable: Sendable {
     (primary.map { [$0] } ?? []) + members.filter { $0 != primary && !world.isCrashed($0) }
   }
 
-  /// Returns a replica's row status, based on its own actions and not on messages in its name.
+  /// Returns a replica's row status from what the replica really did, ignoring any messages forged
+  /// in its name.
   func status(of id: ReplicaID, in world: World) -> Status {
     if let initiation = record.initiations[id.index] { return Status(initiation.cause) }
     if record.viewEntries[id.index] != nil { return .entered }
@@ -188,7 +196,7 @@ package struct ViewChangeTable: Sendable {
     return record.departures[id.index].map { .movedOn($0.view) } ?? .notStarted
   }
 
-  /// Returns a message's delivery status for each column whose kind is `heading`.
+  /// Returns a message's delivery status for each column whose kind is `columnKind`.
   func deliveries<Content>(
     of message: TrackedMessage<Content>, _ kind: Message.Kind, under heading: Message.Kind
   ) -> [Column: Delivery] {

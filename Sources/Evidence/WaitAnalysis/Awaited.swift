@@ -2,10 +2,13 @@ internal import CrashTolerant
 package import PBFT
 package import Simulation
 
-/// A goal that the cluster is waiting for, whose progress can be measured after each event.
+/// A condition that the cluster is waiting for, such as a quorum of votes; progress towards it can
+/// be measured after each event.
 package enum Awaited: Hashable, Sendable {
   /// A quorum of matching votes at a replica that is active in the given view.
   case votes(Message.Kind, SequenceNumber, View, at: ReplicaID)
+  /// Enough matching DECIDED messages, in which other replicas report the sequence number as
+  /// committed.
   case decisions(SequenceNumber, at: ReplicaID)
   case milestone(Milestone, SequenceNumber, at: ReplicaID)
   case proposal(SequenceNumber, View, at: ReplicaID)
@@ -16,7 +19,7 @@ package enum Awaited: Hashable, Sendable {
   case result(RequestName)
   /// The expiry of a view-change timer.
   case timeout
-  /// A proposal or NEW-VIEW from a faulty primary, or else a timeout.
+  /// A proposal or NEW-VIEW from a faulty primary, or a view-change timeout, whichever comes first.
   case primaryOrTimeout(ReplicaID, View)
   /// Enough VIEW-CHANGEs (PBFT), DO-VIEW-CHANGEs (VR) or PROMISEs (Multi-Paxos) at a replica.
   case viewChanges(View, at: ReplicaID, need: Int)
@@ -34,7 +37,8 @@ package enum Awaited: Hashable, Sendable {
     case abandoned
   }
 
-  /// The only replica or client whose events can change the status, if there is one.
+  /// The replica or client that is waiting; nil if events at several nodes can fulfil the
+  /// condition.
   package var node: Principal? {
     switch self {
     case .votes(_, _, _, let id), .decisions(_, let id), .milestone(_, _, let id),
@@ -46,7 +50,7 @@ package enum Awaited: Hashable, Sendable {
     }
   }
 
-  /// The status in a cluster that has just processed `event`.
+  /// Returns the progress towards this condition just after the cluster has processed `event`.
   func status(in world: World, after event: PendingEvent?) -> Status {
     switch self {
     case .votes(.checkpoint, let n, _, let id): return world.checkpointVotes(n, at: id)
@@ -113,7 +117,7 @@ extension World {
     -> Awaited.Status
   {
     guard let replica = pbft(id) else {
-      // A Multi-Paxos leader that steps down keeps its ballot, but stops counting.
+      // A Multi-Paxos leader that steps down keeps its ballot, but stops counting votes.
       guard leads(id) else { return .abandoned }
       let nextPhase: NodeSummary.Cell? = logRow(at: n, of: id)?.cells.first { $0 != .reached }
       return if case .tally(let have, _)? = nextPhase { .pending(have) } else { .done }
@@ -162,8 +166,8 @@ extension World {
     return viewStatus(of: id)?.isActive == false
   }
 
-  /// Returns a measure of a primary's progress: the backups active in its view, plus the proposals
-  /// that they have accepted or executed.
+  /// Returns a number that grows whenever a backup enters the primary's view or accepts one of its
+  /// proposals.
   fileprivate func backupProgress(under primary: ReplicaID, in view: View) -> Int {
     members.replicas.filter { $0 != primary && isActive($0, in: view) }.compactMap(pbft).reduce(0) {
       sum, replica in

@@ -1,6 +1,6 @@
 public import PBFT
 
-/// Details for the wait reasons that arise with MACs and the optimisations of section 5.
+/// Types that describe why a node is waiting when MACs or the optimisations of §5 are enabled.
 extension Reason {
   /// Why a client needs 2f + 1 replies rather than f + 1.
   public enum ReplyQuorumCause: Hashable, Sendable {
@@ -8,7 +8,8 @@ extension Reason {
     case tentative
     /// The request is a READ, which is not ordered.
     case read
-    /// The cluster has fast reads, which must see every accepted write.
+    /// The read-only optimisation is enabled, and its reads must see every write that a client has
+    /// accepted.
     case fastReads
     /// The cluster is set to wait for a quorum of replies.
     case setting
@@ -18,7 +19,7 @@ extension Reason {
   public enum RetryPurpose: Hashable, Sendable {
     case orderedRead
     case fullResult
-    /// The client asks for replies marked as committed, of which it needs `need`.
+    /// The client asks for committed (not tentative) replies; `need` is the number required.
     case committedReplies(need: Int)
   }
 
@@ -26,12 +27,13 @@ extension Reason {
   public enum ReadObstacle: Hashable, Sendable {
     /// The replica has executed this sequence number only tentatively.
     case uncommitted(SequenceNumber)
-    /// The replica may have replied for this sequence number before a rollback or a restart.
+    /// The replica must first execute this sequence number again, because it may have replied for
+    /// it before a rollback or restart.
     case rolledBack(SequenceNumber)
     case changingView(View)
     /// The replica lacks the state of this checkpoint.
     case missingState(SequenceNumber)
-    /// The replica has executed the last sequence number of its epoch.
+    /// The replica has executed the last sequence number before a membership change.
     case endOfEpoch(SequenceNumber)
   }
 
@@ -45,7 +47,7 @@ extension Reason {
 }
 
 extension Reason.ReadObstacle {
-  /// Interprets the result of `Replica.readObstacle`.
+  /// Creates the obstacle that a result of `Replica.reasonToDeferReads` describes.
   init(_ result: RuleResult, in view: View) {
     guard let n = result.values[.n].map({ SequenceNumber($0) }) else {
       self = .changingView(view)

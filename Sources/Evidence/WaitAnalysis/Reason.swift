@@ -4,7 +4,8 @@ public import Simulation
 /// Why something has not happened, as a chain of causes that ends in something the user can change.
 public struct Reason: Hashable, Sendable {
   public let fact: Fact
-  /// The command that would remove this cause, if any; `run` if waiting is enough.
+  /// The command with which the user could remove this cause, if any; the `run` command if waiting
+  /// is enough.
   public let remedy: Command?
   /// The underlying reasons, or the pending events that would end the wait; empty for a root cause.
   public let causes: [Reason]
@@ -12,14 +13,14 @@ public struct Reason: Hashable, Sendable {
   public init(_ fact: Fact, remedy: Command? = nil, _ causes: [Reason] = []) {
     self.fact = fact
     self.remedy = remedy
-    // List link faults first, because no timer helps while a link is faulty.
+    // List link faults first, because waiting for a timeout cannot help while a link is faulty.
     self.causes = causes.filter(\.hasLinkFault) + causes.filter { !$0.hasLinkFault }
   }
 
-  /// The distinct remedies of this reason and all its causes.
+  /// The commands that would remove this reason and its causes, without duplicates.
   ///
-  /// Commands that heal links come first, led by one that heals all links if several are faulty.
-  /// The other remedies follow in the order of the causes.
+  /// Commands that heal links come first; if there are several, a command that heals all links
+  /// precedes them. The other commands follow in the order of the causes.
   public var remedies: [Command] {
     var healCommands: [Command] = []
     var otherCommands: [Command] = []
@@ -42,13 +43,13 @@ public struct Reason: Hashable, Sendable {
     for cause in causes { cause.visit(body) }
   }
 
-  /// Whether the remedy of this reason, or of any of its causes, is to heal a link.
+  /// Whether this reason, or any of its causes, is a faulty link that the user could heal.
   var hasLinkFault: Bool {
     if case .heal? = remedy { return true }
     return causes.contains(where: \.hasLinkFault)
   }
 
-  /// One statement in a chain of causes.
+  /// A fact about the cluster that is one step in the explanation of a wait.
   public enum Fact: Hashable, Sendable {
     // The progress of a request
     /// The client has too few matching replies.
@@ -70,12 +71,12 @@ public struct Reason: Hashable, Sendable {
     case votedOtherwise(ReplicaID, SequenceNumber)
     /// The primary of the view has proposed nothing for this sequence number.
     case notProposed(ReplicaID, View, SequenceNumber)
-    /// The requests of a proposal are known by their digest only.
+    /// The replica has the digest of a proposal, but not its requests.
     case requestsUnknown(ReplicaID, SequenceNumber)
     /// A sequence number cannot execute until a lower one has.
     case waitsForLower(ReplicaID, SequenceNumber, lower: SequenceNumber)
-    /// The sequence number belongs to an epoch whose members, as listed, do not include the
-    /// replica.
+    /// Because of a reconfiguration, the listed replicas order this sequence number, and the
+    /// replica is not one of them.
     case decidedByOthers(ReplicaID, SequenceNumber, epoch: Int, [ReplicaID])
     /// The next sequence number is above the high watermark H.
     case windowFull(ReplicaID, SequenceNumber, high: SequenceNumber)
@@ -103,11 +104,12 @@ public struct Reason: Hashable, Sendable {
     /// A future leader of VR or Multi-Paxos holds too few DO-VIEW-CHANGEs or PROMISEs.
     case election(Message.Kind, View, at: ReplicaID, have: Int, need: Int)
     // Reconfiguration
-    /// A replica or a client lacks the proof of this epoch.
+    /// A replica or client has not received proof of the membership change that started this epoch.
     case epochUnknown(Principal, epoch: Int)
-    /// An epoch ends at this checkpoint, which is not stable at the replica.
+    /// The current membership epoch ends at this checkpoint, which is not yet stable at the
+    /// replica.
     case epochEnds(ReplicaID, epoch: Int, at: SequenceNumber)
-    /// The replica has entered this epoch, and is not one of its members.
+    /// The replica was removed from the cluster by the membership change that started this epoch.
     case hasLeft(ReplicaID, epoch: Int)
 
     // Replies and reads (section 5.1)
@@ -117,7 +119,8 @@ public struct Reason: Hashable, Sendable {
     case mixedViews(ClientID, [View])
     /// A replica's reply differs from those that the client is counting.
     case otherResult(ReplicaID, isOtherVersion: Bool)
-    /// Enough digests agree, but the full result of the designated replica is missing or wrong.
+    /// The client has enough matching result digests, but the full result from the designated
+    /// replica is missing or wrong (§5.1).
     case fullResult(ClientID, from: ReplicaID, isWrong: Bool)
     /// The client will retry after its timeout, with the given purpose.
     case retries(ClientID, RetryPurpose)
@@ -129,20 +132,23 @@ public struct Reason: Hashable, Sendable {
     case tentative(ReplicaID, SequenceNumber)
     /// The replica has undone what it executed tentatively in this view.
     case rolledBack(ReplicaID, SequenceNumber, View)
-    /// The replica has too few matching DECIDED messages for what others have executed.
+    /// The replica has too few matching DECIDED messages, in which other replicas report the
+    /// sequence number as committed.
     case decisions(ReplicaID, SequenceNumber, have: Int, need: Int)
 
     // MACs
     case unusableMAC(Message.Kind, from: ReplicaID, to: ReplicaID, MACProblem)
     /// The request's MACs are invalid at these replicas.
     case invalidRequestMACs(RequestName, [ReplicaID])
-    /// A backup holds back a PRE-PREPARE until enough replicas vouch for its request.
+    /// A backup cannot authenticate the request in a PRE-PREPARE, and is waiting for enough
+    /// replicas to vouch for the request.
     case unverifiedRequest(ReplicaID, SequenceNumber, have: Int, need: Int)
     /// The new primary holds enough VIEW-CHANGEs, but cannot send the NEW-VIEW.
     case newViewWaits(ReplicaID, View, NewViewObstacle)
     /// The new primary has too few VIEW-CHANGE-ACKs for a replica's VIEW-CHANGE.
     case acknowledgements(of: ReplicaID, at: ReplicaID, have: Int, need: Int)
-    /// A backup holds back a NEW-VIEW, and has too few VIEW-CHANGE-ACKs for one of its VIEW-CHANGEs.
+    /// A backup cannot accept a NEW-VIEW yet, because it has too few VIEW-CHANGE-ACKs to verify a
+    /// VIEW-CHANGE inside it.
     case unconfirmed(ReplicaID, View, author: ReplicaID, have: Int, need: Int)
 
     // Root causes
@@ -155,13 +161,15 @@ public struct Reason: Hashable, Sendable {
     case noTimer(Principal, TimerName, TimerIdleReason)
     /// Progress depends on a rule that is disabled.
     case ruleOff(Rule)
-    /// The replica runs as two copies, and this principal is connected only to the second.
+    /// The replica runs as two copies (twins), and the given node is connected only to the second
+    /// copy.
     case apart(ReplicaID, Principal)
     /// The current link faults prevent any new request from committing.
     case split
     /// No request is waiting to be proposed.
     case nothingRequested
-    /// The time of the next event, given as a fallback when no other cause has a remedy.
+    /// The time of the simulation's next event; reported only if no other cause suggests a command
+    /// to the user.
     case next(Instant)
   }
 
@@ -174,12 +182,13 @@ public struct Reason: Hashable, Sendable {
     /// The primary has lost its disk, and cannot recover because recovery needs the primary's log
     /// (VRR 4.3).
     case recovering
-    /// The leader has stepped down, after a restart or on learning of a higher ballot (PMS 2.5).
+    /// The leader has stepped down, after a restart or on learning of a higher ballot (Paxos Made
+    /// Simple, §2.5).
     case steppedDown
   }
 
-  /// Why an expected message has not arrived: the status of its copy, or a fault on the link that
-  /// it needs.
+  /// The reason why an expected message has not arrived: its delivery status, or a fault on its
+  /// link.
   public enum DeliveryProblem: Hashable, Sendable {
     /// The delivery status of the message, with its ID if it is in flight or held.
     case copy(DeliveryStatus, id: Int?)
@@ -194,7 +203,7 @@ public struct Reason: Hashable, Sendable {
   public enum TimerIdleReason: Hashable, Sendable {
     /// The view-change timer is inactive, for the reason that the replica reports.
     case rests(TimerState.InactiveReason)
-    /// The timer's owner does not know that it is missing anything.
+    /// The node has not set the timer, because it does not know that it has missed a message.
     case unaware
   }
 }

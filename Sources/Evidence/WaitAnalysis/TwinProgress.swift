@@ -1,18 +1,17 @@
 package import PBFT
 package import Simulation
 
-/// The progress of a twin (a replica's second instance) that is further along with a request than
-/// the original.
+/// The progress of a request at a twin, the second copy of a Byzantine replica that runs twice.
 ///
-/// Wait reasons are computed from the original replicas, so a twin may have what its original
-/// lacks.
+/// Explanations of waits consider only the first copy, so this type reports when the twin is
+/// further along.
 package struct TwinProgress: Hashable, Sendable {
   package let replica: ReplicaID
   package let progress: Progress
-  /// Whether the twin is the primary of its view.
+  /// Whether the replica's second copy is the primary of its view.
   package let isPrimary: Bool
 
-  /// The stage that a request has reached at a replica or its twin.
+  /// The stage that a request has reached at a replica.
   package enum Progress: Hashable, Comparable, Sendable {
     case none, received
     case reached(Phase, SequenceNumber)
@@ -21,7 +20,8 @@ package struct TwinProgress: Hashable, Sendable {
 }
 
 extension World {
-  /// The twins that are further along with a request than their originals.
+  /// Returns the progress of `request` at each twin (a replica's second copy) that is ahead of the
+  /// first copy.
   package func twinProgress(with request: Request) -> [TwinProgress] {
     pbftReplicas.compactMap { original in
       guard let twinReplica = twin(of: original.id) else { return nil }

@@ -8,7 +8,8 @@ extension WaitAnalyser {
   mutating func whyUnanswered(_ request: Request) -> Reason {
     let client = Principal.client(request.client)
     let missingReplyFact: Reason.Fact = .replies(request.client, have: 0, need: 1)
-    // One reply is enough, whatever has happened to its sender since.
+    // The client needs only one reply, so a reply in flight suffices even if its sender has since
+    // failed.
     if let reply = replyInFlight(to: request) {
       return Reason(missingReplyFact, [inFlightReason(reply)])
     }
@@ -38,8 +39,8 @@ extension WaitAnalyser {
     return whyUndecided(n, leader)
   }
 
-  /// Explains why sequence number `n` has not reached a milestone at a VR or Multi-Paxos replica;
-  /// nil if it has.
+  /// Explains why sequence number `n` has not reached the given phase at a VR or Multi-Paxos
+  /// replica; nil if it has.
   mutating func whyBehind(_ milestone: Milestone, _ n: SequenceNumber, _ id: ReplicaID) -> Reason? {
     guard !world.hasReached(milestone, n, at: id) else { return nil }
     if world.isCrashed(id) { return crashReason(id) }

@@ -4,8 +4,9 @@ internal import Simulation
 
 /// Explains why VR or Multi-Paxos has no leader, and why a replica is still recovering.
 extension WaitAnalyser {
-  /// Explains why the primary of the highest view is not leading, considering only the clients of
-  /// `requests`.
+  /// Explains why the primary of the highest view is not acting as the leader.
+  ///
+  /// Clients appear in the explanation only if they sent one of `requests`.
   func whyNoLeader(for requests: [Request]) -> Reason {
     let summaries: [ReplicaSummary] = world.summaries
     let liveReplicas: [ReplicaSummary] = summaries.filter { !world.isCrashed($0.id) }
@@ -26,7 +27,7 @@ extension WaitAnalyser {
       : owner.view < view
         ? .elsewhere(owner.view, isActive: owner.isActive) : owner.isActive ? .steppedDown : nil
     if let problem, problem == .recovering || problem == .steppedDown {
-      // Only a view change helps, and only a request or a timer starts one.
+      // Progress requires a view change, which starts only after a client request or a timeout.
       let backup: ReplicaID? = liveReplicas.first { !isRecovering($0.id) }?.id
       let requestLinkFaults: [Reason] =
         backup.map { id in

@@ -1,9 +1,10 @@
 internal import PBFT
 internal import Simulation
 
-/// Explains why a replica or a client is still in an earlier epoch.
+/// Explains why a replica or client has not caught up with a membership change, which starts a new
+/// epoch.
 extension WaitAnalyser {
-  /// Why a replica has not followed the others into the current epoch; nil if it has.
+  /// Explains why a replica has not entered the current membership epoch; nil if it has.
   func whyInEarlierEpoch(_ replica: Replica) -> Reason? {
     guard replica.view.epoch < world.members.epoch else { return nil }
     if world.isCrashed(replica.id) { return crashReason(replica.id) }
@@ -15,7 +16,7 @@ extension WaitAnalyser {
     return whyNoProof(at: .replica(replica.id), in: replica.settings.members)
   }
 
-  /// Explains why no replica has begun the next epoch.
+  /// Explains why no replica has begun the next membership epoch.
   ///
   /// The explanation is for replica `id` if it is a running member, and otherwise for the correct
   /// member that has executed the most.
@@ -37,8 +38,8 @@ extension WaitAnalyser {
     return Reason(.epochEnds(replica.id, epoch: world.members.epoch, at: end), causes)
   }
 
-  /// Explains why a node that knows only `knownMembers` has not received the EPOCH message that
-  /// proves the next epoch.
+  /// Explains why a node still believes in `knownMembers` and has not received the EPOCH message
+  /// that proves the next membership.
   func whyNoProof(at laggingNode: Principal, in knownMembers: Membership) -> Reason {
     let fact: Reason.Fact = .epochUnknown(laggingNode, epoch: knownMembers.epoch + 1)
     let proofHolders: [ReplicaID] = world.summaries.filter {
@@ -70,9 +71,11 @@ extension WaitAnalyser {
       ])
   }
 
-  /// Returns the event that would connect a lagging node with a holder of the epoch proof.
+  /// Explains what must happen for a lagging node to reach a replica that can prove the new
+  /// membership.
   ///
-  /// That is a client's retry, or a STATUS from whichever replica knows of the other.
+  /// A client must retry its request. Between two replicas, the one that knows of the other must
+  /// send a STATUS.
   private func nextContact(
     between laggingNode: Principal, in knownMembers: Membership, and proofHolders: [Principal]
   )

@@ -1,16 +1,16 @@
 internal import PBFT
 internal import Simulation
 
-/// Explains why the execution of a sequence number is not final, with tentative execution and
-/// decision forwarding.
+/// Explains why a replica has not executed a sequence number when replicas execute tentatively or
+/// forward committed batches.
 extension WaitAnalyser {
-  /// Why a sequence number has not reached a milestone at a replica; nil if it has.
+  /// Explains why sequence number `n` has not reached the given phase at a replica; nil if it has.
   mutating func whyNot(_ milestone: Milestone, _ n: SequenceNumber, _ id: ReplicaID) -> Reason? {
     guard let voteReason = whyNotByVotes(milestone, n, id) else { return nil }
     guard world.settings.hasOptimisations, milestone == .executed, !world.isCrashed(id) else {
       return voteReason
     }
-    // An earlier reason in the chain already explains this fact.
+    // A reason without causes means that this fact was already explained, so add nothing.
     if case .notYet(id, .executed, n) = voteReason.fact, voteReason.causes.isEmpty {
       return voteReason
     }
@@ -21,7 +21,9 @@ extension WaitAnalyser {
     return Reason(.rolledBack(id, n, rollback.view), [reason])
   }
 
-  /// Adds the DECIDED messages that could replace the missing votes, if enough replicas can send them.
+  /// Extends `voteReason` with the missing DECIDED messages, if enough replicas can send them.
+  ///
+  /// A DECIDED reports a batch as committed, and f + 1 of them replace the votes.
   private mutating func addingDecisions(
     to voteReason: Reason, _ n: SequenceNumber, _ replica: Replica
   )
@@ -53,8 +55,8 @@ extension WaitAnalyser {
       : Reason(fact, causes + [voteReason])
   }
 
-  /// Explains why a replica has no DECIDED from `holder`, which sends one only in answer to a
-  /// STATUS.
+  /// Explains why `holder` has not reported `n` as committed to `replica`; it sends that DECIDED
+  /// message only in answer to a STATUS.
   private func whyNoDecision(_ n: SequenceNumber, from holder: ReplicaID, at replica: Replica)
     -> Reason
   {

@@ -24,9 +24,9 @@ extension WaitAnalyser {
 }
 
 extension ActiveFault.Behaviour {
-  /// Whether this fault can alter or withhold a message of `kind` to `receiver`.
+  /// Whether this fault may alter or withhold a message of `kind` to `receiver`.
   ///
-  /// Only MAC-specific faults are ever ruled out.
+  /// The check is conservative: it returns true for every fault that is not specific to MACs.
   fileprivate func canAffect(_ kind: Message.Kind, to receiver: Principal?) -> Bool {
     guard case .misconduct(let fault) = self else { return true }
     switch fault.kind {

@@ -32,7 +32,7 @@ extension WaitAnalyser {
       .oldKey, [newKey.map(inFlightReason) ?? linkFault(.newKey, receiver, sender) ?? resendReason])
   }
 
-  /// Whether two requests are the same, although a client may have given them different MACs.
+  /// Whether two requests are the same, ignoring their MACs.
   func isSame(_ lhs: Request, _ rhs: Request) -> Bool {
     world.settings.requestsUseMACs ? lhs.digest == rhs.digest : lhs == rhs
   }

@@ -4,8 +4,8 @@ internal import Simulation
 /// Detects link faults that leave no connected quorum, in which case no timeout can restore
 /// progress.
 extension WaitAnalyser {
-  /// Whether link faults prevent any new commit under every possible primary, although a quorum is
-  /// running.
+  /// Whether link faults prevent every new request from committing, whichever replica is primary,
+  /// although a quorum is running.
   private var isPartitioned: Bool {
     let needs = world.settings.needs
     let runningIDs = running.map(\.id)
@@ -48,9 +48,11 @@ extension WaitAnalyser {
     world.members.replicas.contains { isOpen(client, .replica($0), .request) }
   }
 
-  /// Returns `reason` with the partition as its first cause and without timers, which cannot help.
+  /// Returns `reason` with the network partition added as its first cause, and with the causes
+  /// about timers removed.
   ///
-  /// The result is nil if a partition is not what blocks progress.
+  /// No timeout can overcome a partition. The result is nil if a partition is not what blocks
+  /// progress.
   func attributedToPartition(_ reason: Reason) -> Reason? {
     if case .down = reason.fact { return nil }
     guard !hasMessageInFlight(reason), isPartitioned else { return nil }

@@ -19,8 +19,9 @@ extension WaitAnalyser {
       || hasExecutedTentatively(request, replica)
   }
 
-  /// Explains why a client has no result for an ordered request; `finalExecutors` are the correct
-  /// replicas whose execution is final.
+  /// Explains why a client has no result for a request that needs ordering.
+  ///
+  /// `finalExecutors` are the correct replicas that have both committed and executed the request.
   mutating func whyNoResult(_ request: Request, _ client: Client, finalExecutors: [ReplicaID])
     -> Reason
   {
@@ -31,7 +32,7 @@ extension WaitAnalyser {
       $0.kind != .read && !world.isFaulty($0.replica)
     }
     let mixedViewCauses: [Reason] = mixedViews(at: client)
-    // Unless the request is ordered, the replies so far cannot become a quorum.
+    // The replies so far cannot grow into a quorum unless the request has been ordered.
     let isOrdered: Bool = !finalExecutors.isEmpty || tentative.contains { $0.view == quorumView }
     guard isOrdered || pendingReply != nil || !mixedViewCauses.isEmpty else {
       return whyNotOrdered(request)
@@ -48,7 +49,8 @@ extension WaitAnalyser {
     let fact: Reason.Fact = .replies(client.id, have: best?.replies.count ?? 0, need: need)
     if let reason = whyInEarlierEpoch(client, request) { return Reason(fact, [reason]) }
     var causes: [Reason] = quorumCause(rule, need: need, of: client) + mixedViewCauses
-    // The quorum may need the lagging replicas if another replica's reply cannot get through.
+    // Replicas that have not executed the request matter if too few others have, or if their
+    // replies are not getting through.
     let needsLaggingReplicas: Bool =
       finalExecutors.count + tentative.count < need || (need > needs.replies && pendingReply == nil)
     // If tentative replies come from several views, only those from the latest view can still form
@@ -83,7 +85,8 @@ extension WaitAnalyser {
     return Reason(fact, causes)
   }
 
-  /// Why a request is not ordered, starting with the rollback that undid it, if there was one.
+  /// Explains why a request has not been ordered; if its tentative execution was rolled back, the
+  /// explanation starts there.
   private mutating func whyNotOrdered(_ request: Request) -> Reason {
     let reason: Reason = whyNotExecuted(request)
     for replica in running where !world.isFaulty(replica.id) {
@@ -103,7 +106,8 @@ extension WaitAnalyser {
     return Reason(.notYet(replica.id, .executed, n), reason.map { [$0] } ?? [])
   }
 
-  /// Why a client in an earlier epoch cannot count the replies of the current one; nil if it can.
+  /// Explains why a client that missed a membership change cannot count the new members' replies;
+  /// nil if it can count them.
   func whyInEarlierEpoch(_ client: Client, _ request: Request) -> Reason? {
     guard client.view.epoch < world.members.epoch, !world.rulesOff.contains(.repliesOfEpoch) else {
       return nil
@@ -125,7 +129,8 @@ extension WaitAnalyser {
       .max { rank($0) < rank($1) }
   }
 
-  /// Returns the group of matching replies that an in-flight reply would form on its own.
+  /// Returns a reply group that contains only the reply in `envelope`, which shows the quorum that
+  /// the client will need.
   private func expectedGroup(of copy: Envelope, at client: Client) -> Client.ReplyGroup? {
     guard case .reply(let reply) = copy.message else { return nil }
     return client.group(of: reply, among: [reply])
@@ -149,8 +154,10 @@ extension WaitAnalyser {
     return [Reason(.mixedViews(client.id, views))]
   }
 
-  /// Returns a reason if a replica's reply disagrees with the client's best group and will not be
-  /// replaced.
+  /// Returns a reason if a replica's reply differs from `bestReplies`, the matching replies closest
+  /// to a quorum.
+  ///
+  /// The result is nil if a later reply will replace the differing one.
   private func otherResult(of id: ReplicaID, than best: Client.ReplyGroup?, at client: Client)
     -> Reason?
   {
@@ -260,7 +267,8 @@ extension WaitAnalyser {
       guard case .read(let read) = $0.message else { return false }
       return $0.to == to && read.request.digest == request.digest
     }
-    // A replica keeps no record of the READs that it has answered.
+    // A replica keeps no record of the READs that it has answered, so either the READ or its reply
+    // may have been lost.
     return readInFlight.map(inFlightReason) ?? invalidMACs(of: request, at: [replica.id]).first
       ?? byzantineCauses(replica.id, in: .reply, to: client).first ?? linkFault(.read, client, to)
       ?? linkFault(

@@ -23,7 +23,7 @@ extension WaitAnalyser {
       executors.count >= (world.settings.needsReplyQuorum ? needs.quorum : needs.weakQuorum)
       || executors.count + tentativeExecutors(of: request).count >= needs.quorum
     if !canAnswer, let partitionReason = attributedToPartition(reason) { return partitionReason }
-    // A view change cannot help if link faults block the hand-over to the next epoch.
+    // A view change cannot help if link faults prevent a membership change from completing.
     if reason.hasLinkFault, case .epochEnds = reason.fact { return reason }
     var extraCauses: [Reason] = []
     // Progress is not guaranteed without 2f + 1 running, non-Byzantine replicas, so list the
@@ -55,7 +55,7 @@ extension WaitAnalyser {
     reason.fact == other.fact || reason.causes.contains { contains(other, in: $0) }
   }
 
-  /// The reason for the view-change timer that fires first, or for the disabled timeout rule.
+  /// A `Reason` that names the next view-change timer to fire, or says that timeouts are disabled.
   var earliestViewChangeTimer: Reason? {
     // With the timeout rule disabled, an expiring timer starts no view change (§4.4).
     if world.rulesOff.contains(.timeout) { return ruleOffReason(.timeout) }
@@ -112,8 +112,9 @@ extension WaitAnalyser {
 
   // MARK: Requests that no replica has executed
 
-  /// The highest view of the current epoch in which a quorum is active; crashed replicas count with
-  /// their last view.
+  /// The highest view of the current membership in which a quorum is active.
+  ///
+  /// A crashed replica is counted in the view that it was in when it crashed.
   var quorumView: View? {
     var best: View?
     let views: [View] = members.compactMap { $0.isActive ? $0.view : nil }
@@ -126,8 +127,8 @@ extension WaitAnalyser {
 
   mutating func whyNotExecuted(_ request: Request) -> Reason {
     let end: SequenceNumber? = world.pendingMembers?.since
-    // Once an epoch's last sequence number is executed, no view of that epoch can order the
-    // request.
+    // Once the last sequence number before a membership change is executed, only the new members
+    // can order the request.
     if let end, !world.rulesOff.contains(.oldVotesVoid),
       world.correct.contains(where: { world.lastExecuted(of: $0) >= end })
     {

@@ -3,8 +3,8 @@ internal import Simulation
 
 /// Explains why a sequence number has not reached a milestone (phase) at a PBFT replica.
 extension WaitAnalyser {
-  /// Explains which of the three phases is holding up sequence number `n`; nil if the milestone is
-  /// reached.
+  /// Explains which of the three phases is holding up sequence number `n`; nil if `n` has reached
+  /// `milestone`.
   mutating func whyNotByVotes(
     _ milestone: Milestone, _ n: SequenceNumber, _ id: ReplicaID
   ) -> Reason? {
@@ -33,7 +33,8 @@ extension WaitAnalyser {
     if members.epoch > world.members.epoch, members.epoch > replica.view.epoch {
       return whyEpochHasNotEnded(at: members.since, seenFrom: id)
     }
-    // In-flight votes from the replica's own epoch may still commit the sequence number.
+    // Votes still in flight from before the membership change may let the replica commit the
+    // sequence number.
     let canComplete: Bool =
       replica.isMember && members.epoch == replica.view.epoch
       && inFlight.contains {
@@ -79,8 +80,8 @@ extension WaitAnalyser {
     }
   }
 
-  /// Returns the request that would add a replica to the cluster; nil if it is a member or no
-  /// change can be requested yet.
+  /// Returns the command that would add a replica to the cluster; nil if it is a member or no
+  /// membership change can be requested yet.
   private func joinCommand(for id: ReplicaID) -> Command? {
     guard world.pendingMembers == nil, !world.members.contains(id),
       let administrator = world.administrator, world.clients[administrator.index].outstanding == nil
@@ -151,7 +152,7 @@ extension WaitAnalyser {
   }
 
   var whyNothingRequested: Reason {
-    // A client that waits for an answer sends no other request before it (§4.1).
+    // A client sends no new request until its previous request has been answered (§4.1).
     let idleClient = world.clients.first { $0.outstanding == nil }?.id
     let runUntilAnswered = world.clients.first?.outstanding.map {
       Command.runUntil(.accepted(RequestName($0), result: nil), within: nil)
@@ -175,8 +176,8 @@ extension WaitAnalyser {
     }
   }
 
-  /// Returns the reason for the replica's resend timer, or for a Byzantine fault that may block its
-  /// STATUS or FETCH.
+  /// Returns a `Reason` that names the replica's resend timer, or a Byzantine fault that may stop
+  /// it from asking for missing messages.
   func nextResend(for replica: Replica) -> Reason {
     // A Byzantine replica may never send its STATUS or FETCH.
     if let faultBehaviour = behaviour(of: replica.id, affecting: .status, .fetch) {
@@ -195,8 +196,8 @@ extension WaitAnalyser {
       .requestsUnknown(replica.id, slot.sequence), [whyBatchMissing(slot.sequence, for: replica)])
   }
 
-  /// Returns the reason for the in-flight DATA or FETCH of a missing batch, or else for the
-  /// replica's next attempt.
+  /// Explains why a replica lacks a batch: its FETCH or the DATA response is in flight, or it has
+  /// yet to ask again.
   func whyBatchMissing(_ n: SequenceNumber, for replica: Replica) -> Reason {
     let to = Principal.replica(replica.id)
     let dataMessage = inFlight.first {
@@ -249,7 +250,8 @@ extension WaitAnalyser {
     // Until the sender has entered this view, its log holds the votes of an earlier view.
     let isInSameView = sender.view == replica.view && sender.isActive
     let sentVote = isInSameView ? sender.log[n].flatMap { vote(of: sender.id, kind, in: $0) } : nil
-    // At or below its low watermark, the sender has already voted and discarded the vote (§4.3).
+    // If `n` is at or below the sender's low watermark, the sender has already voted and discarded
+    // its vote (§4.3).
     let isDiscarded = n <= sender.low
     return whyMissing(
       kind, from: .replica(sender.id), to: .replica(replica.id),
@@ -351,8 +353,8 @@ extension WaitAnalyser {
 /// Explains waits for sequence numbers that other replicas have discarded, which require a state
 /// transfer (§4.3).
 extension WaitAnalyser {
-  /// Explains why a replica lacks a checkpoint state that covers `n`; nil if votes can still commit
-  /// `n` there.
+  /// Explains why a replica has not fetched the state of a checkpoint at or above `n`; nil if it
+  /// can still commit `n` by votes.
   mutating func whyBehind(_ n: SequenceNumber, _ replica: Replica) -> Reason? {
     let holders = running.filter { $0.id != replica.id && !world.isFaulty($0.id) && $0.low >= n }
     let hasVoteInFlight = inFlight.contains {
@@ -361,7 +363,7 @@ extension WaitAnalyser {
     }
     guard let holder = holders.max(by: { $0.low < $1.low }), !hasVoteInFlight else { return nil }
     if world.rulesOff.contains(.stateTransfer) {
-      // As long as a quorum has not discarded `n`, their votes are enough.
+      // No state transfer is needed while a quorum of replicas still have their votes for `n`.
       let retainingCount = running.count { $0.low < n }
       return retainingCount >= world.settings.needs.quorum
         ? nil

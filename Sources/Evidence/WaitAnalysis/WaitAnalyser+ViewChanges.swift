@@ -1,7 +1,8 @@
 internal import PBFT
 internal import Simulation
 
-/// Explains why no view has an active quorum, or why a replica is not active in that view (§4.4).
+/// Explains why no view has a quorum of active replicas, or why one replica has not joined the
+/// others' view (§4.4).
 extension WaitAnalyser {
   /// Explains why no view has an active quorum, by examining the view that most correct replicas
   /// are in or changing to.
@@ -19,7 +20,7 @@ extension WaitAnalyser {
     }
     let targetViews = running.filter { !$0.isActive && !world.isFaulty($0.id) }.map(\.view)
     let view = targetViews.contains(best.view) ? best.view : targetViews.max() ?? best.view
-    // No view change leads to the first view of an epoch.
+    // The first view after a membership change starts without a view change.
     return view == firstView && firstView.epoch > 0
       ? whyFewActive(in: view) : whyViewChangeWaits(to: view)
   }
@@ -97,8 +98,8 @@ extension WaitAnalyser {
   private mutating func whyViewChangeNotSent(_ sender: Replica, _ view: View, at replica: Replica)
     -> Reason
   {
-    // A sender that is ahead never returns to an earlier view, so the lagging replicas must follow
-    // it (§4.5.2).
+    // A sender in a later view never returns to an earlier one, so the lagging replicas must move
+    // to its view (§4.5.2).
     if sender.view > view || (sender.view == view && sender.isActive) {
       return Reason(
         .elsewhere(sender.id, sender.view, isActive: sender.isActive),
@@ -107,7 +108,7 @@ extension WaitAnalyser {
     return Reason(.notAsked(sender.id, view), [viewChangeTimerReason(of: sender.id)])
   }
 
-  /// Explains why too few replicas are active in `view`, with a cause for each member that is not.
+  /// Explains why too few replicas are active in `view`, with a cause for each inactive member.
   private mutating func whyFewActive(in view: View) -> Reason {
     let have = running.count { $0.view == view && $0.isActive }
     var causes: [Reason] = []
@@ -119,8 +120,8 @@ extension WaitAnalyser {
     return Reason(.fewActive(view, have: have, need: world.settings.needs.quorum), causes)
   }
 
-  /// Returns the timer that will end the wait for a NEW-VIEW that is not coming, or explains why no
-  /// such timer is running.
+  /// Explains when the backups will give up waiting for a NEW-VIEW: it names their timer, or says
+  /// why no timer is running.
   private mutating func whyNoNewViewTimeout(for view: View) -> Reason {
     if let timer = earliestViewChangeTimer { return timer }
     guard let replica = running.first(where: { $0.view == view && !$0.isActive }) else {

@@ -3,9 +3,9 @@ internal import Simulation
 
 /// Explains why a request or a sequence number is not progressing in one cluster state.
 ///
-/// For each missing message, the analyser finds the expected sender, and the delivery status or the
-/// reason for not sending. Each question is answered at most once, so every chain of reasons
-/// terminates.
+/// For each missing message, the analyser finds the expected sender, and then either the delivery
+/// status or the reason for not sending. It never explains the same wait twice, so every chain of
+/// reasons terminates.
 struct WaitAnalyser {
   let world: World
   let inFlight: [Envelope]
@@ -18,7 +18,8 @@ struct WaitAnalyser {
   /// The request whose wait is being explained; nil when explaining a sequence number.
   var request: Request?
 
-  /// A question that the analyser answers at most once, to avoid cycles.
+  /// Identifies a wait that has been explained, so that the analyser does not explain it again in a
+  /// cycle.
   enum Question: Hashable {
     case milestone(Milestone, SequenceNumber, ReplicaID)
     case checkpoint(ReplicaID)
@@ -35,9 +36,10 @@ struct WaitAnalyser {
     running = members.filter { !world.isCrashed($0.id) }
   }
 
-  /// Returns a PBFT replica, and traps under other protocols.
+  /// Returns the PBFT replica with this ID, and traps if the cluster runs another protocol.
   ///
-  /// `World.progress` and `World.whyNot` use the PBFT explanations only for PBFT clusters.
+  /// The entry points `World.waitingRequests` and `World.whyNot` reach this method only for PBFT
+  /// clusters.
   func pbftReplica(_ id: ReplicaID) -> Replica {
     guard let replica = world.pbft(id) else { preconditionFailure("\(id) is not a PBFT replica") }
     return replica
@@ -47,8 +49,8 @@ struct WaitAnalyser {
 
   /// Explains why an expected message has not arrived.
   ///
-  /// `unsent` supplies the reason if the message was not sent, although its sender is running and
-  /// has no relevant fault.
+  /// If the sender is running and has no relevant fault, but has not sent the message, the closure
+  /// `unsent` supplies the reason.
   mutating func whyMissing(
     _ kind: Message.Kind, from: Principal, to: Principal, isSent: Bool, _ message: Message? = nil,
     where matches: (Message) -> Bool, unsent: (inout Self) -> Reason
@@ -88,7 +90,8 @@ struct WaitAnalyser {
     Reason(.down(replica), remedy: .restart(replica))
   }
 
-  /// The first copy of a request that is on its way to a replica.
+  /// Returns the first in-flight message that carries `request` to a replica, ignoring those with
+  /// an invalid MAC.
   func copy(of request: Request, to id: ReplicaID) -> Envelope? {
     inFlight.first {
       guard $0.to == .replica(id), case .request(let sent) = $0.message else { return false }
@@ -96,8 +99,8 @@ struct WaitAnalyser {
     }
   }
 
-  /// Returns the reason for a message that is in flight or held, with the command that gets it
-  /// delivered.
+  /// Returns a `Reason` that says a message is in flight or held back, with the command that gets
+  /// it delivered.
   func inFlightReason(_ copy: Envelope) -> Reason {
     let link = LinkPattern(from: copy.from, to: copy.to)
     func makeReason(_ status: DeliveryStatus, _ remedy: Command) -> Reason {
@@ -136,10 +139,10 @@ struct WaitAnalyser {
       .message(kind, from: from, to: to, problem), remedy: .heal(LinkPattern(from: from, to: to)))
   }
 
-  /// Returns a reason if one end runs as two copies and the other end is connected only to the
-  /// second copy.
+  /// Returns a reason if one of the two nodes runs as two copies (twins) and the other node is
+  /// connected only to the second copy.
   ///
-  /// All explanations refer to the first copy.
+  /// The analyser examines only the first copy, which that node cannot reach.
   private func twinSeparation(_ first: Principal, _ second: Principal) -> Reason? {
     for (endpoint, peer) in [(first, second), (second, first)] {
       guard case .replica(let replica) = endpoint,
@@ -152,8 +155,9 @@ struct WaitAnalyser {
     return nil
   }
 
-  /// Returns the result with which the recipient would reject `message`, by delivering it to a copy
-  /// of the recipient.
+  /// Returns the reason why the recipient would reject `message`, or nil if it would not.
+  ///
+  /// The message is delivered to a scratch copy of the recipient.
   private func rejection(of message: Message, _ from: Principal, _ to: Principal) -> RuleResult? {
     guard case .replica(let recipient) = to, var copy = world.pbft(recipient) else { return nil }
     var effects: [Effect] = []
@@ -161,8 +165,10 @@ struct WaitAnalyser {
     return result.verdict == .refused ? result : nil
   }
 
-  /// Explains what the resend of a lost message is waiting for: the STATUS or retry from
-  /// `requester`, or its timer.
+  /// Explains why a lost message has not been resent yet.
+  ///
+  /// `requester` must first ask `responder` for it: a replica by sending STATUS, and a client by
+  /// retrying its request.
   func whyNotResent(_ requester: Principal, _ responder: Principal) -> Reason {
     let name: TimerName = if case .client = requester { .retry } else { .resend }
     let kind: Message.Kind = if case .client = requester { .request } else { .status }
@@ -201,8 +207,8 @@ struct WaitAnalyser {
     .run(Duration(microseconds: max(0, instant.microseconds - world.now.microseconds)))
   }
 
-  /// Returns the reason for a replica's running view-change timer, or explains why that timer is
-  /// not running.
+  /// Returns a `Reason` that says when a replica's view-change timer will fire, or why it is not
+  /// running.
   mutating func viewChangeTimerReason(of id: ReplicaID) -> Reason {
     let owner = Principal.replica(id)
     let replica = pbftReplica(id)
@@ -240,7 +246,8 @@ struct WaitAnalyser {
       + timer
   }
 
-  /// Returns `reason` with a fallback cause, normally the next event, if it has no remedy.
+  /// Ensures that `reason` suggests a command to the user, normally by adding a cause that says to
+  /// run until the next event.
   func withFallbackRemedy(_ reason: Reason) -> Reason {
     guard reason.remedies.isEmpty else { return reason }
     if let due = world.next?.due {

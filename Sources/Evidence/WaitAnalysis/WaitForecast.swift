@@ -7,14 +7,16 @@ package import Simulation
 /// A ``Reason`` shows which messages and timers exist, but only a run shows which of them will have
 /// an effect.
 package struct WaitForecast: Sendable {
-  /// The first event that makes progress towards the awaited goal.
+  /// The first event that makes progress towards the awaited condition.
   package private(set) var firstAdvance: PendingEvent?
-  /// The event with which the replica leaves its view, if the wait ends that way.
+  /// The event that ends the wait by making the waiting replica leave its view; nil if that does
+  /// not happen.
   package private(set) var abandonment: PendingEvent?
-  /// Whether the awaited goal is reached within ``eventLimit(in:)`` events.
+  /// Whether the awaited condition becomes true within ``eventLimit(in:)`` events.
   package private(set) var isCompleted: Bool = false
 
-  /// Returns the maximum number of events to simulate, which keeps drawing a stalled cluster fast.
+  /// Returns the maximum number of events to simulate; the limit keeps the screen responsive when
+  /// the cluster is stalled.
   package static func eventLimit(in world: World) -> Int { 400 + 100 * world.cluster.replicaCount }
 
   package init(of awaited: Awaited, in world: World) {

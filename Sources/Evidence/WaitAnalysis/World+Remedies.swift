@@ -1,7 +1,7 @@
 package import PBFT
 package import Simulation
 
-/// The commands that may end a wait.
+/// The commands suggested to the user for getting a stalled request or sequence number moving.
 package struct Remedies: Hashable, Sendable {
   /// The suggested commands, most promising first.
   package let commands: [Command]
@@ -9,26 +9,28 @@ package struct Remedies: Hashable, Sendable {
   package let isFirstSufficient: Bool
 }
 
-/// Finds sufficient remedies by trying them on a copy of the simulation.
+/// Finds the commands that end a wait, by trying them on a copy of the simulation.
 extension World {
-  /// The simulated time within which a remedy must succeed to count as sufficient.
+  /// The simulated time within which a suggested command must end the wait to count as sufficient.
   private static let trialDuration = Duration.seconds(10)
 
-  /// Returns the commands that may bring sequence number `n` to a milestone at a replica, with a
-  /// sufficient one first.
+  /// Returns the commands that may bring sequence number `n` to the given phase at a replica.
+  ///
+  /// If one command is enough on its own, it comes first.
   package func remedies(
     for reason: Reason, _ milestone: Milestone, _ n: SequenceNumber, at replica: ReplicaID
   ) -> Remedies {
-    // Execution is a goal too: the milestone may date from an earlier view, and a state transfer
-    // executes `n` without votes.
+    // Executing `n` also counts as success. The replica may have reached the phase in an earlier
+    // view, or may skip it by state transfer.
     let goals = [milestone.condition(n, replica), .executed(n, nil, .replica(replica))]
     return remedies(for: reason, until: goals.filter { !holds($0) })
   }
 
   /// Returns the commands that may make one of `goals` true.
   ///
-  /// If waiting is enough, that is the only remedy. Otherwise the first command that succeeds in a
-  /// trial run comes first, followed by the reason's other remedies.
+  /// If waiting is enough, the only command is to keep running. Otherwise the list starts with a
+  /// command that succeeded on a copy of the simulation, followed by the other commands that
+  /// `reason` suggests.
   package func remedies(for reason: Reason, until goals: [Condition]) -> Remedies {
     var copy = self
     // Real signatures dominate the running time and do not affect the outcome.
@@ -61,8 +63,7 @@ extension World {
 }
 
 extension Milestone {
-  /// Returns the condition that `n` has reached this milestone at a replica, such as `R2 committed
-  /// 3`.
+  /// Returns the condition that `n` has reached this phase at a replica, such as `R2 committed 3`.
   func condition(_ n: SequenceNumber, _ replica: ReplicaID) -> Condition {
     switch self {
     case .prePrepared: .phase(.prePrepared, n, nil, .replica(replica))

@@ -7,13 +7,13 @@ package import Simulation
 /// A description of an attack in numbered sentences: its faults, their effects and the goal
 /// reached.
 package struct AttackExplanation: Sendable {
-  /// The numbered sentences, such as `2. R1 and R2 time out.`, each with the step at which it
-  /// becomes true.
+  /// The numbered sentences, such as `2. R1 and R2 time out.`, each with the simulation step that
+  /// it describes.
   package let sentences: [BranchBuilder.StepNote]
   /// A warning if the attack needs more faulty replicas than the cluster tolerates.
   package let caveat: String?
 
-  /// One step of the attack as it was replayed.
+  /// One command of the attack, with the events that replaying it produced.
   struct ReplayedStep {
     let command: Command
     /// The simulation's step before the command.
@@ -22,7 +22,7 @@ package struct AttackExplanation: Sendable {
     let hadImminentMessage: Bool
   }
 
-  /// Explains an attack that starts in this state.
+  /// Explains an attack by replaying it from the state `start`.
   package init(_ attack: Attack, from start: World) {
     var world: World = start
     world.use(.ideal)
@@ -68,14 +68,15 @@ package struct AttackExplanation: Sendable {
     caveat = Self.caveat(in: world)
   }
 
-  /// Describes a violation, prefixed with "the invariant" unless it is of agreement, whose name can
-  /// start a sentence.
+  /// Describes a violation as "the invariant X is violated …", or simply as "agreement is violated
+  /// …".
   private static func clause(_ violation: Violation, in world: World) -> String {
     (violation.invariant == .agreement ? "" : "the invariant ")
       + world.formatter.sentence(violation)
   }
 
-  /// The start of the last sentence, with the event that made the goal true if there was one.
+  /// Returns the opening words of the final sentence, which name the event that achieved the
+  /// attack's goal, if there was one.
   private static func lastEvent(of step: ReplayedStep, in world: World) -> String {
     guard case .runUntil = step.command else { return "now " }
     return Narrator(world).clauses(step.events.filter { $0.step == world.step })[0] + ". Now "
@@ -92,8 +93,9 @@ package struct AttackExplanation: Sendable {
 
   package var lines: [String] { sentences.map(\.text) + [caveat].compactMap { $0 } }
 
-  /// Splits the steps into ranges, one for each move (such as a fault) or wait; consecutive equal
-  /// requests share a range.
+  /// Splits the steps into index ranges, one for each action of the attacker and each wait.
+  ///
+  /// Consecutive identical requests share a range.
   private static func ranges(of steps: [Attack.Step]) -> [Range<Int>] {
     var ranges: [Range<Int>] = []
     for (index, step) in steps.enumerated() {

@@ -4,7 +4,7 @@ internal import Simulation
 
 /// Describes the effects of an attack's commands.
 extension AttackSentences {
-  /// A clause, and the step at which it has become true.
+  /// A clause that describes one effect of the attack, with the step at which the effect occurred.
   typealias Outcome = (text: String, step: Int)
 
   /// Describes, in order of time, the timeouts, new views, equivocations and progress at the
@@ -98,7 +98,8 @@ extension AttackSentences {
         : "\(clause(prepared, "prepare")) \(request(digest))"
           + (executed.isEmpty ? "" : ", and \(clause(executed, "execute")) it")
       let last: Int = steps[steps.count - 1].step
-      // An execution belongs to the view in which its replica last advanced the request.
+      // An execution event has no view, so use the view of the request's latest phase change at
+      // that replica.
       let view: View? = allEvents.reversed().lazy.compactMap {
         guard $0.step <= steps[0].step,
           case .observed(

@@ -4,9 +4,11 @@ internal import Simulation
 
 /// Builds the clauses that describe the faults, timeouts and requests of an attack.
 struct AttackSentences {
-  /// The state at the end of the attack, in which every proposed request has its label (A, B, …).
+  /// The simulation at the end of the attack, when every proposed request has been given a display
+  /// letter (A, B, …).
   let world: World
-  /// The sequence number at which an invariant is violated, or that the goal names.
+  /// The sequence number at which an invariant is violated, or else the one in the attack's goal
+  /// condition.
   let attackedSequence: SequenceNumber?
   /// The events of the whole attack.
   let allEvents: [TraceEvent]
@@ -15,7 +17,7 @@ struct AttackSentences {
 
   var formatter: EventFormatter { world.formatter }
 
-  /// Describes the commands of one move: a fault, a view change or a request.
+  /// Describes the commands of one action of the attacker: a fault, a view change or a request.
   func describeMove(_ steps: [Step]) -> String {
     let commands: [Command] = steps.map(\.command)
     if let clause = request(steps) ?? forgeries(commands) { return clause }
@@ -46,7 +48,7 @@ struct AttackSentences {
 
   // MARK: Requests
 
-  /// Describes a client's request, or returns nil for any other move.
+  /// Describes a client's request, or returns nil if the steps do something else.
   ///
   /// An example is `bob sends request B to all replicas, but this and all later requests to R0 are
   /// lost`.

@@ -4,7 +4,7 @@ package import Search
 package import Simulation
 
 extension SearchLimits {
-  /// The limits that the options of `search` ask for.
+  /// Creates the limits from the options of a `search` command.
   package init(_ options: [SearchCommand.Option: Int]) {
     self.init(
       byzantine: options[.byzantine], moves: options[.moves], plans: options[.plans],
@@ -13,8 +13,10 @@ extension SearchLimits {
 }
 
 extension AttackSearch {
-  /// Summarises the search in one sentence without a full stop; a failed search never claims that
-  /// no attack exists.
+  /// Summarises the search in one sentence without a full stop.
+  ///
+  /// If nothing was found, the sentence says only what was tried, because an attack may still
+  /// exist.
   package func summary(from world: World, limits: SearchLimits) -> String {
     let plans: String = "\(planCount.grouped) plan\(planCount == 1 ? "" : "s")"
     guard planCount > 0 else {
@@ -32,7 +34,8 @@ extension AttackSearch {
 }
 
 extension NeededFaults {
-  /// The result in one sentence without a full stop.
+  /// One sentence, without a full stop, that says how many of the faults are needed to make the
+  /// condition true.
   package var summary: String {
     let (needed, total): (Int, Int) = (faults.count(where: \.isNeeded), faults.count)
     guard total > 0 else {
@@ -50,7 +53,8 @@ extension NeededFaults {
     return "`\(condition.text)` \(count) on this branch"
   }
 
-  /// The needed faults, and then the others, with their steps.
+  /// Lines that list the faults needed to make the condition true, then the unnecessary faults,
+  /// each with its step.
   package var lines: [String] {
     [("Needed:", true), ("Not needed:", false)].flatMap { (heading: String, isNeeded: Bool) in
       let rows: [String] = faults.filter { $0.isNeeded == isNeeded }.map {

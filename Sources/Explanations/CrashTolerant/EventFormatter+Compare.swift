@@ -3,21 +3,22 @@ internal import Language
 internal import PBFT
 package import Simulation
 
-/// What the Compare tab says about one protocol.
+/// The content of one protocol's column in the Compare tab.
 package struct ComparedColumn: Sendable {
   package enum Remark: Sendable { case safety, inapplicableCommand, client, guarantee }
 
-  /// The column's full content as a table, for plain-text mode.
+  /// The column's full content as a table, for the line-based `--plain` mode.
   package let table: TextTable
   package let remarks: [(kind: Remark, text: String)]
 }
 
 /// Formats one simulation as a column of the Compare tab.
 extension EventFormatter {
-  /// The leader, each replica's log at the last `count` sequence numbers, the cost so far and any
-  /// violations.
+  /// Returns a column with the leader, each replica's log at the last `count` sequence numbers, the
+  /// message count and any violation.
   ///
-  /// Digests are named by this formatter, so that a name means the same in every column.
+  /// This formatter names the digests, so that a letter stands for the same request in every
+  /// column.
   package func column(
     of world: World, inapplicableCommand: MirroredSimulation.InapplicableCommand?, last count: Int
   ) -> ComparedColumn {

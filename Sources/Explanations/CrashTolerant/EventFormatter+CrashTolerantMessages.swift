@@ -30,7 +30,7 @@ extension EventFormatter {
   /// Returns a phrase such as `in view 1` or, for Multi-Paxos, `in ballot 1.1`.
   package func phrase(in view: View) -> String { "in \(terms.view) \(view.name)" }
 
-  /// A log in a message, such as `{seq 1 A, seq 2 B}`.
+  /// Formats a log that a message carries, as in `{seq 1 A, seq 2 B}`.
   func short(_ log: ViewLog) -> String {
     let entries = log.batches.enumerated().map {
       "\(label(log.start + $0.offset + 1)) \(name(of: $0.element.digest))"

@@ -41,7 +41,8 @@ extension EventFormatter {
 
   /// A replica's log entry for one sequence number, formatted for a table.
   private struct LogEntry {
-    /// The request's label, such as `A`; in Multi-Paxos it includes the ballot, as in `A in 1.1`.
+    /// The letter that labels the request, such as `A`; in Multi-Paxos the ballot follows, as in `A
+    /// in 1.1`.
     var value: String = ""
     /// The vote count, such as `1 of 1`; empty if the replica is not counting votes.
     var votes: String = ""

@@ -1,6 +1,7 @@
 /// A table of text with a title and remarks.
 ///
-/// The tabs draw it, and plain mode prints the same content as lines.
+/// The full-screen interface draws the table, and the line-based `--plain` mode prints the same
+/// content.
 package struct TextTable: Hashable, Sendable {
   package let title: String
   package let headings: [String]
@@ -14,7 +15,8 @@ package struct TextTable: Hashable, Sendable {
     (self.title, self.headings, self.rows, self.remarks) = (title, headings, rows, remarks)
   }
 
-  /// A line for each row, with each cell after its heading.
+  /// The table as lines of text: the title, one line per row with each cell after its column
+  /// heading, and the remarks.
   package var plainLines: [String] {
     [title]
       + rows.map { row in

@@ -1,8 +1,8 @@
 internal import PBFT
 package import Simulation
 
-/// Explains the cause of an event: the rule, its text and source, and the values that it was
-/// applied to.
+/// Explains an event by the protocol rule that caused it, with the rule's citation and the values
+/// that it was applied to.
 extension EventFormatter {
   /// Returns lines that state the rule or invariant behind an event, and the values that it was
   /// applied to.
@@ -31,7 +31,7 @@ extension EventFormatter {
       lines.append(
         "rule \(rule.name) (\(section)): \(cluster.replacingFormulas(in: sentence)) \(rule.protects.sentence)"
       )
-      // Add the rule's result at this node, unless the event's own sentence already contains it.
+      // Add how the rule applied at this node, unless the event's description already says so.
       if let reason = matchingResult.map(reason), !self.sentence(traceEvent).contains(reason) {
         lines.append("\(node.map { "at \($0)" } ?? "in this case"): \(reason)")
       }
@@ -48,7 +48,7 @@ extension EventFormatter {
     }
   }
 
-  /// The rule behind an event that carries no rule result of its own.
+  /// Infers which protocol rule caused an event that does not record a rule itself.
   private func rule(behind kind: TraceEvent.Kind, among stepEvents: [TraceEvent]) -> Rule? {
     switch kind {
     case .send(_, .reply(let reply), _, _, _) where reply.kind != .committed:
@@ -128,8 +128,10 @@ extension EventFormatter {
     }
   }
 
-  /// Returns the first of `rules` that has a result among the step's events; nil for timers other
-  /// than the view-change timer.
+  /// Returns the first of `rules` that was applied in this step.
+  ///
+  /// When a timer event is being explained, `timerName` is its timer, and the result is nil unless
+  /// that is the view-change timer.
   private func firstAppliedRule(
     _ rules: [Rule], among stepEvents: [TraceEvent], for name: TimerName = .viewChange
   ) -> Rule? {

@@ -93,7 +93,8 @@ extension EventFormatter {
       + "talk to both"
   }
 
-  /// Returns a message's short label, prefixed with its author if another node sends it.
+  /// Returns a message's short label, prefixed with the original author's name if `sender` is only
+  /// forwarding it.
   private func messageLabel(_ message: Message, sentBy sender: Principal) -> String {
     message.author == sender ? short(message) : "\(message.author)'s \(short(message))"
   }
@@ -109,8 +110,8 @@ extension EventFormatter {
 
   /// The verdict in brackets, such as ` (rejected)`; empty if the verdict is acceptance.
   func verdictNote(_ result: RuleResult) -> String {
-    // A rollback that proves unnecessary gets no note, because its verdict would wrongly suggest a
-    // wait.
+    // The rollback rule gets no note. When no rollback is needed, its verdict label would wrongly
+    // suggest that the replica is waiting.
     result.verdict == .accepted || result.rule == .rollBack ? "" : " (\(result.verdict.label))"
   }
 

@@ -9,8 +9,8 @@ extension EventFormatter {
     "from now on \(replica) \(behaviour(fault))"
   }
 
-  /// Describes a fault and its targets without naming the faulty replica, as in `withholds every
-  /// COMMIT (withhold)`.
+  /// Describes a fault and the messages that it affects, without naming the faulty replica, as in
+  /// `withholds every COMMIT (withhold)`.
   func behaviour(_ fault: FaultSpecification) -> String {
     var sentence: String = "\(faultDescription(fault)) (\(fault.kind.keyword))"
     let target = fault.target
@@ -26,7 +26,7 @@ extension EventFormatter {
     return sentence
   }
 
-  /// Describes what the faulty replica does, with the fault's parameter.
+  /// Describes what the faulty replica does, including any parameter of the fault, such as a delay.
   private func faultDescription(_ fault: FaultSpecification) -> String {
     switch (fault.kind, fault.parameter) {
     case (.withhold, .message(let kind)): "withholds every \(kind.rawValue)"

@@ -3,7 +3,8 @@ internal import Language
 internal import PBFT
 package import Simulation
 
-/// Describes the invariant checker's results, with the values that demonstrate them.
+/// Describes violations of invariants with their evidence, and the guarantees that remain under the
+/// current faults.
 extension EventFormatter {
   /// Describes a violation in a sentence, including the replicas and values that demonstrate it.
   package func sentence(_ violation: Violation) -> String {
@@ -75,7 +76,7 @@ extension EventFormatter {
     }
   }
 
-  /// Describes a completed call, as in `alice/1 (get x) had returned a`.
+  /// Describes a completed client operation, as in `alice/1 (get x) had returned a`.
   ///
   /// The result of a put or delete is omitted, because it is only the key's previous value.
   private func completion(of call: Violation.Call) -> String {

@@ -1,10 +1,10 @@
 internal import Language
 internal import PBFT
 
-/// Formats the observations that replicas and clients report, as plain trace lines and as
-/// sentences.
+/// Formats the protocol events that replicas and clients report, as lines of the plain-text trace
+/// and as sentences.
 extension EventFormatter {
-  /// Returns the keyword for an observation in the kind column of the plain trace.
+  /// Returns the keyword that identifies this kind of observation in the plain-text trace.
   func plainKind(_ observation: Observation) -> String {
     switch observation {
     case .judged, .judgedLater: "judge"
@@ -24,7 +24,8 @@ extension EventFormatter {
     }
   }
 
-  /// Returns the fields that follow the node's name in an observation's plain trace line.
+  /// Returns the fields that follow the node's name in an observation's line of the plain-text
+  /// trace.
   func plainFields(_ observation: Observation, of owner: Principal) -> [String] {
     switch observation {
     case .judged(let ruleResult), .held(let ruleResult): plain(ruleResult)
@@ -90,7 +91,8 @@ extension EventFormatter {
         "\(owner) has \(phase.word) \(name(of: digest)) at \(n.label) in \(label(view))"
       return "\(headline): \(reason(for: phase, ruleResult))"
     case .executed(let n, _, let request, let result, false) where settings.executesTentatively:
-      // The request may have run already, when it prepared.
+      // Say "is final" rather than "executes", because the request may already have been executed
+      // tentatively.
       return
         "\(owner)'s execution of \(request) at \(n.label) is final: \(request.operation.text) "
         + "returns \(quoted(result))"
@@ -147,8 +149,8 @@ extension EventFormatter {
     return results.isEmpty ? "" : ": " + results.joined(separator: ", ")
   }
 
-  /// Returns the sentence for a phase's rule result, without the ending that repeats the phase's
-  /// name.
+  /// Explains why a replica reached `phase`, leaving out a redundant ending such as ", so the
+  /// request is prepared".
   private func reason(for phase: Phase, _ ruleResult: RuleResult) -> String {
     let sentence: String = sentence(ruleResult)
     let endings: [String] = [", so the request is \(phase.word)", ": \(phase.word)"]

@@ -32,8 +32,10 @@ extension World {
     return "\(sizeChanges); \(risk) with \(faultyCount) faulty"
   }
 
-  /// Returns the change that replaces a member by a running spare, or that lets a non-member
-  /// replace the epoch's first primary.
+  /// Returns a membership change that swaps `replica` for another replica.
+  ///
+  /// A member is replaced by a running non-member. A non-member replaces the first primary of the
+  /// current membership.
   package func replacement(of replica: ReplicaID) -> MembershipChange? {
     let isMember = members.contains(replica)
     guard
@@ -46,10 +48,10 @@ extension World {
       leaving: [isMember ? replica : other])
   }
 
-  /// Returns the change to suggest when the user selects a replica.
+  /// Returns the membership change to suggest when the user selects a replica.
   ///
-  /// A non-member joins and a member leaves; if only four members remain, a spare replaces the
-  /// member where possible.
+  /// A non-member joins, and a member leaves. If the cluster has only four members, the member is
+  /// replaced by a non-member where possible.
   package func likelyChange(of replica: ReplicaID) -> MembershipChange {
     let change = change(of: replica)
     let isTooSmall = !change.leaving.isEmpty && members.cluster.replicaCount <= 4

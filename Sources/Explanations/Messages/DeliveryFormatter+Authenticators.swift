@@ -16,11 +16,11 @@ extension DeliveryFormatter {
     package let receiver: Principal
     package let keyNumber: Int
     package let status: Status
-    /// The MAC's 32 bytes in hexadecimal; empty under the ideal (simulated) scheme.
+    /// The MAC's 32 bytes in hexadecimal; empty if cryptography is only simulated.
     package let tag: String
   }
 
-  /// An authenticator with a sentence that introduces it.
+  /// The entries of an authenticator for display, with an introductory sentence.
   package struct AuthenticatorText: Sendable {
     package let heading: SignatureText
     package let entries: [MACEntry]
@@ -29,13 +29,15 @@ extension DeliveryFormatter {
   /// Whether the message has MACs instead of a signature.
   package var hasMACs: Bool { !copy.message.authenticator.isEmpty }
 
-  /// The status of the MAC that the recipient of this copy checks; nil if it has none.
+  /// The key number and validity of the MAC for this recipient; nil if the message has no MAC for
+  /// it.
   package var recipientMAC: (keyNumber: Int, status: MACEntry.Status)? {
     entries(of: copy.message, computesTags: false).first { $0.receiver == copy.to }
       .map { ($0.keyNumber, $0.status) }
   }
 
-  /// The message's own authenticator, and what it means for the recipient of this copy.
+  /// A description of the message's authenticator, including whether this recipient can verify its
+  /// MAC.
   package var authenticator: AuthenticatorText {
     let message: Message = copy.message
     let entries: [MACEntry] = entries(of: message, computesTags: true)
@@ -82,7 +84,8 @@ extension DeliveryFormatter {
     guard case .newView(let newView) = copy.message, case .replica(let id) = copy.to else {
       return nil
     }
-    // The recipient knows its own VIEW-CHANGE, and the NEW-VIEW's MAC covers the primary's.
+    // Skip the recipient's own VIEW-CHANGE, and the primary's, which is authenticated by the
+    // NEW-VIEW's MAC.
     let others: [ViewChange] = newView.viewChanges.filter {
       $0.replica != id && $0.replica != newView.replica
     }

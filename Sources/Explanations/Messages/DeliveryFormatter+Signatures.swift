@@ -79,7 +79,8 @@ extension DeliveryFormatter {
     }
   }
 
-  /// The signature's bytes, the public key and the result of verifying them; empty under the ideal scheme.
+  /// Labelled rows for the verification result, the public key and the signature's bytes; empty if
+  /// signatures are only simulated.
   package var verification: [(label: String, value: String)] {
     guard let check else { return [] }
     let key: String =

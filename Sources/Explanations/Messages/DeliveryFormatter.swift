@@ -2,13 +2,14 @@ package import Evidence
 package import PBFT
 package import Simulation
 
-/// Describes the delivery of one copy of a message, and its recipient's verdict on it.
+/// Describes the delivery of a message to one recipient, and whether that recipient accepted it.
 package struct DeliveryFormatter: Sendable {
   let formatter: EventFormatter
   let world: World
   let sentMessage: SentMessage
   let copy: SentCopy
-  /// The recipient of the message, which distinguishes a replica from its twin (second instance).
+  /// The recipient of the message; for a replica that runs twice, this also says which of its two
+  /// copies.
   let recipient: LinkEndpoint
 
   package init(
@@ -19,7 +20,8 @@ package struct DeliveryFormatter: Sendable {
     (self.world, self.formatter) = (world, formatter)
   }
 
-  /// The description of a verdict, split into the text before and after the rule's name.
+  /// A description of how the recipient handled the message, split into the text before and after
+  /// the deciding rule's name.
   package struct VerdictText: Sendable {
     package let ruleResult: RuleResult
     /// The text before the rule's name, such as `R2 rejects the message at 0.21 s under rule`.
@@ -47,7 +49,8 @@ package struct DeliveryFormatter: Sendable {
     }
   }
 
-  /// The recipient's verdict on arrival, followed by its later verdict if it buffered the message.
+  /// Descriptions of how the recipient handled the message: on arrival and, if it buffered the
+  /// message, again later.
   package var verdicts: [VerdictText] {
     guard case .judged(let result) = copy.status else { return [] }
     let first = verdictText(result, Self.verb(result.verdict), at: copy.finalStatusTime)
@@ -56,7 +59,7 @@ package struct DeliveryFormatter: Sendable {
     return [first, verdictText(later.finding, verb, at: later.time)]
   }
 
-  /// The outcome if the message arrived immediately, found by delivering it in a copy of the
+  /// What would happen if the message were delivered now, found by trying it in a copy of the
   /// simulation.
   package enum Prediction: Sendable {
     case judged(VerdictText)
@@ -125,7 +128,7 @@ extension EventFormatter {
     }
   }
 
-  /// Returns the explanation of a rule result, without the leading word for its verdict.
+  /// Explains how a rule decided on a message, without a leading verdict such as "rejected: ".
   fileprivate func verdictExplanation(of result: RuleResult) -> String {
     var reason: String = sentence(result)
     for word in [result.verdict.word, result.verdict.label] where reason.hasPrefix(word + ": ") {

@@ -33,7 +33,8 @@ extension EventFormatter {
     }
   }
 
-  /// The labels for an event that has a row in a sequence diagram, the longest first.
+  /// Returns alternative labels for an event in a sequence diagram, from longest to shortest, so
+  /// that the caller can pick one that fits.
   package func labels(of kind: TraceEvent.Kind, at node: Principal?) -> [String] {
     let name: String = node?.description ?? ""
     switch kind {

@@ -1,9 +1,9 @@
 internal import Language
 package import PBFT
 
-/// What the fields of messages mean, in the words of the paper.
+/// Explains the fields of messages in the terms of the protocol's paper.
 extension EventFormatter {
-  /// What a kind of message is for in this protocol, with the section of its paper.
+  /// Describes the purpose of a kind of message, with a citation of the protocol's paper.
   package func purpose(of kind: Message.Kind) -> String {
     func vr(_ section: String) -> String { " (VR Revisited, section \(section))" }
     func pms(_ section: String) -> String { " (Paxos Made Simple, section \(section))" }
@@ -102,8 +102,8 @@ extension EventFormatter {
     }
   }
 
-  /// Returns the fields in which two messages of the same kind differ, each with its short value in
-  /// both messages.
+  /// Returns the fields in which two messages of the same kind differ, with the abbreviated value
+  /// from each message.
   package func differences(
     _ first: Message, _ second: Message
   ) -> [(kind: MessageField.Kind, one: String, other: String)] {

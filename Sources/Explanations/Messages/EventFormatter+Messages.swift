@@ -49,7 +49,7 @@ extension EventFormatter {
     }
   }
 
-  /// Every field of a message by the paper's name, in the paper's order.
+  /// Returns every field of a message, named and ordered as in the paper.
   package func fields(_ message: Message) -> [MessageField] {
     let signer =
       message.signedBy.map(\.description) ?? "nobody"
@@ -116,8 +116,10 @@ extension EventFormatter {
     }
   }
 
-  /// Returns the fields of an epoch proof: the members, the sequence number after which they take
-  /// over, and the previous members that signed the checkpoint.
+  /// Returns the fields of the proof of a membership change.
+  ///
+  /// They are the new members, the sequence number after which those take over, and the signers and
+  /// digest of the checkpoint.
   private func epochFields(_ proof: EpochProof) -> [MessageField] {
     let members = proof.members
     let digest = Snapshot.digest(of: proof.service, [members])

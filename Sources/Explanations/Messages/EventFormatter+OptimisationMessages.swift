@@ -62,7 +62,8 @@ extension EventFormatter {
     ]
   }
 
-  /// Describes which claims in a NEW-VIEW's set *V* justify a proposal in its set *O*.
+  /// Justifies a proposal in a MAC-authenticated NEW-VIEW by listing the replicas that claim to
+  /// have prepared or pre-prepared it.
   func justificationFromClaims(of proposal: PrePrepare, in message: NewView) -> String {
     func claimants(_ set: KeyPath<Claims, [Claims.Entry]>) -> [ReplicaID] {
       message.viewChanges.filter { viewChange in
@@ -83,8 +84,8 @@ extension EventFormatter {
     return "claimed as prepared by \(Self.list(prepared)), and as pre-prepared by \(prePreparedBy)"
   }
 
-  /// Returns a field that names the node that made a message's MACs and the replicas whose MAC is
-  /// invalid.
+  /// Returns a field that says which node computed a message's MACs, and for which replicas they
+  /// are invalid.
   func authenticationField(of message: Message) -> MessageField {
     let maker: String = message.signedBy.map(\.description) ?? "nobody"
     let failing: [ReplicaID] = message.authenticator.receivers.filter {

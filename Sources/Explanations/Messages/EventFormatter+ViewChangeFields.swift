@@ -98,7 +98,8 @@ extension EventFormatter {
     ]
   }
 
-  /// `seq 3 (has 1 PREPARE, 0 COMMITs)`: what the sender of a STATUS has for an unfinished sequence number.
+  /// Describes the messages that a STATUS reports for an uncommitted sequence number, as in `seq 3
+  /// (has 1 PREPARE, 0 COMMITs)`.
   private static func describeIncompleteSlot(
     _ n: SequenceNumber, hasPrePrepare: Bool, prepares: Int, commits: Int
   ) -> String {

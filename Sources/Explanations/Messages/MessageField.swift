@@ -17,7 +17,8 @@ package struct MessageField: Hashable, Sendable {
     case type, view, ballot, sequence, digest, requestDigest, requests, operation, timestamp,
       client, result, stateDigest, checkpoint, checkpoints, lowWatermark, sender, execution,
       resultDigest, version, author, counter, prepared, prePrepared, signer, authenticator
-    /// A field without an explanation, given by the paper's symbol, if it has one, and its name.
+    /// Any other field, for which no explanation is shown; the values are the paper's symbol, if
+    /// any, and the field's name.
     case other(String?, String)
 
     /// The field's name with the paper's symbol, as in `d digest`.

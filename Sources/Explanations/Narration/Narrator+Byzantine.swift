@@ -3,7 +3,8 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// A faulty node is described by what it really sends, not by what its honest code meant to send.
+/// Describes the messages that a faulty node really sends, which may differ from those that the
+/// protocol prescribes.
 extension Narrator {
   /// One message with all its recipients.
   private struct Multicast {
@@ -32,8 +33,10 @@ extension Narrator {
     return found
   }
 
-  /// Describes an equivocation, as in `R0 equivocates: seq 1 is A for R1 and R2, B for R3`; nil if
-  /// all recipients are sent the same request.
+  /// Returns a long and a short description of an equivocation; nil if all recipients are sent the
+  /// same request.
+  ///
+  /// An example is `R0 equivocates: seq 1 is A for R1 and R2, B for R3`.
   func equivocation(in event: [TraceEvent]) -> [String]? {
     let ownMulticasts: [Multicast] = multicasts(in: event).filter { $0.message.author == $0.sender }
     for first in ownMulticasts {
@@ -58,7 +61,8 @@ extension Narrator {
     return nil
   }
 
-  /// A clause for each message that leaves a faulty node, and for each kind that it withholds.
+  /// Returns a clause for each message that a faulty node sends, and for each kind of message that
+  /// it withholds.
   func faultySendClauses(in event: [TraceEvent]) -> [String] {
     var withheld: [(kind: Message.Kind, recipients: [Principal])] = []
     for case .drop(_, let message, _, let to, .withheld) in event.map(\.kind) {

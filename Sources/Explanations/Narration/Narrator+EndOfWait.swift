@@ -3,10 +3,11 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// The second half of the "Waiting for" line: the next event that will help, or the reason that
-/// none will.
+/// Builds the second half of the screen's "Waiting for" line: the next event that brings progress,
+/// or the reason why there is none.
 extension Narrator {
-  /// The endings for a wait's description, the longest first.
+  /// Returns alternative endings for the "Waiting for" line, from longest to shortest, so that the
+  /// caller can pick one that fits.
   func endings(of wait: Wait) -> [String] {
     let forecast: WaitForecast = WaitForecast(of: wait.subject, in: world)
     if forecast.isCompleted, let event = forecast.firstAdvance { return endings(naming: event) }

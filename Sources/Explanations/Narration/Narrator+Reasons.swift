@@ -3,8 +3,8 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// Explanations that a rule's verdict does not give: why a message is resent, and how it conflicts
-/// with an earlier message.
+/// Adds context to an event's description: why a message is resent, or how it conflicts with an
+/// earlier message.
 extension Narrator {
   /// Why a replica answers a STATUS or NEW-KEY with messages that it has sent before.
   func reasonForResending(in event: [TraceEvent]) -> String? {
@@ -25,7 +25,8 @@ extension Narrator {
     return first.sequence.map { "\(from) reports that checkpoint \($0.number) is not stable there" }
   }
 
-  /// How a REPLY or CHECKPOINT that was accepted differs from one that its recipient already holds.
+  /// Describes how a newly received REPLY or CHECKPOINT conflicts with one that the recipient
+  /// already holds; nil if it does not.
   func mismatch(in cause: TraceEvent) -> String? {
     // The recipient's state is available only for the simulation's current step.
     guard cause.step == world.step,

@@ -3,9 +3,10 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// What the cluster is waiting for.
+/// Describes what the cluster is waiting for.
 extension Narrator {
-  /// A condition that the cluster is waiting for, with its descriptions, the longest first.
+  /// A condition that the cluster is waiting for, with alternative descriptions of it from longest
+  /// to shortest.
   package struct Wait {
     package let subject: Awaited
     let phrases: [String]
@@ -13,8 +14,8 @@ extension Narrator {
     let reason: Reason?
   }
 
-  /// The alternative texts to show after "Waiting for", the longest first; empty if nothing is
-  /// awaited.
+  /// Alternative texts for the screen's "Waiting for" line, from longest to shortest; empty if
+  /// nothing is awaited.
   package var awaitedDescriptions: [String] {
     guard world.supports(.inspection) else {
       return world.clients.compactMap(\.outstanding).prefix(1).map { "a reply to \($0.client)" }
@@ -53,7 +54,8 @@ extension Narrator {
     return wait.phrases.flatMap { phrase in endings.map { phrase + $0 } } + wait.phrases
   }
 
-  /// Every waiting request with its whole chain of reasons, then the faults of the network.
+  /// A text that explains in full why each unanswered request is waiting, and then lists the
+  /// network faults.
   package var reasonsForWaiting: String {
     guard world.supports(.inspection) else {
       return awaitedDescriptions.first ?? "no client is waiting for a result"
@@ -102,11 +104,11 @@ extension Narrator {
     return []
   }
 
-  /// What a client's request waits for now.
+  /// Returns the condition that an unanswered request is currently waiting for.
   package func wait(of waiting: WaitingRequest) -> Wait {
     var reason: Reason = waiting.reason
-    // A tentative or rolled-back execution does not name what is missing, so use the underlying
-    // cause.
+    // A reason about a tentative or rolled-back execution does not say which message is missing, so
+    // use its cause instead.
     while [.tentative, .rolledBack].contains(reason.fact.topic), reason.causes.count == 1 {
       reason = reason.causes[0]
     }
@@ -120,8 +122,8 @@ extension Narrator {
 
   private typealias Missing = (subject: Awaited, phrases: [String])
 
-  /// Returns the condition that a reason is waiting for, with its descriptions; nil if the reason
-  /// names none.
+  /// Returns the condition that would resolve `reason`, with alternative descriptions; nil if there
+  /// is no specific condition.
   private func missing(_ reason: Reason, for name: RequestName) -> Missing? {
     let primary: String = formatter.terms.primary
     switch reason.fact {

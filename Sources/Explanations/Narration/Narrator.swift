@@ -3,16 +3,17 @@ internal import Language
 package import PBFT
 package import Simulation
 
-/// Describes one event in one sentence.
+/// Describes one simulation step in one sentence.
 ///
-/// Each description comes in several lengths, the longest first, so that a screen never has to cut one.
+/// Each description is a list of alternatives from longest to shortest, so that the screen can pick
+/// one that fits.
 package struct Narrator {
   let world: World
   let formatter: EventFormatter
-  /// Whether a description of what is awaited may name a command that would help.
+  /// Whether the "Waiting for" texts may suggest a command that would end the wait.
   let suggestsCommands: Bool
 
-  /// Describes events up to the present moment of `world`.
+  /// Creates a narrator for events up to the current step of `world`.
   package init(_ world: World, suggestsCommands: Bool = true) {
     (self.world, formatter) = (world, EventFormatter(world, roundsTimes: true))
     self.suggestsCommands = suggestsCommands
@@ -60,8 +61,8 @@ package struct Narrator {
       + (results.isEmpty ? [] : [sentence(results + sendClauses)]) + short
   }
 
-  /// Describes the action with which a node starts an event, such as "times out"; nil if the node
-  /// takes no action.
+  /// Describes what triggered a step at a node, such as "times out"; nil if `cause` is not a
+  /// received message, a timer or a request.
   private func action(_ cause: TraceEvent.Kind, hasOutcome: Bool) -> String? {
     switch cause {
     case .receive(_, let message, let from, _, let ruleResult):
@@ -97,8 +98,10 @@ package struct Narrator {
     return message.sequence.map { "\(kind) for seq \($0.number)" } ?? kind
   }
 
-  /// Describes the most important state change at the node, preceded by any joining of a view
-  /// change and any rollback.
+  /// Returns clauses for a step's effects on a node.
+  ///
+  /// They say whether it joined a view change or rolled back an execution, and then give its most
+  /// important state change.
   private func outcomes(of event: [TraceEvent], at actor: Principal, isFaulty: Bool) -> [String] {
     var best: (rank: Int, text: String)?
     var joining: [String] = []
@@ -122,7 +125,8 @@ package struct Narrator {
       where event.contains(where: { Self.confirmsTentative(n, $0) }):
         candidate = (3, "commits its tentative execution of seq \(n.number)")
       case .observed(actor, .phase(_, _, let n, let digest, _)) where proposes:
-        // What a faulty primary logs need not be what it sends.
+        // A faulty primary may send a different proposal from the one that it logs, so do not
+        // report the logged one.
         if !isFaulty {
           candidate = (2, "proposes \(formatter.name(of: digest)) as seq \(n.number)")
         }
@@ -166,7 +170,7 @@ package struct Narrator {
       (3, "tentatively executes seq \(execution.sequence.number)")
     case .answeredRead(let request, let result, _):
       (3, "answers \(request.client)'s read with \(quoted(result))")
-    // `outcomes(of:at:isFaulty:)` reports a rollback next to the outcome that causes it.
+    // Rollbacks get their own clause in `outcomes(of:at:isFaulty:)`.
     case .rolledBack: nil
     }
   }
@@ -193,7 +197,8 @@ package struct Narrator {
     }
   }
 
-  /// Why a message had no effect, or how far it brings its recipient towards a quorum.
+  /// Explains why a received message had no effect, or how many of the required votes its recipient
+  /// has.
   private func reason(for cause: TraceEvent.Kind, hasOutcome: Bool) -> String? {
     guard case .receive(_, let message, _, _, let ruleResult) = cause else { return nil }
     if ruleResult.rule == .voteForOtherDigest, let acceptedDigest = ruleResult.values[.held] {
@@ -234,7 +239,7 @@ package struct Narrator {
     ]
   }
 
-  /// Describes an event that no node starts: a message loss, a fault, or another command.
+  /// Describes an event that no node caused: a message loss, a fault, or another command.
   private func describeExternalEvent(_ cause: TraceEvent) -> [String] {
     switch cause.kind {
     case .drop(_, let message, let from, let to, let loss):
@@ -245,7 +250,7 @@ package struct Narrator {
     case .release(_, let message, let from, let to, _):
       return ["\(name(message, sentBy: from)) from \(from) to \(to) is released"]
     case .command(.request(let client, let operation)):
-      // A client has one request outstanding (§4.1).
+      // A client can have only one request outstanding, so this one is queued (§4.1).
       return [
         "\(client) will request \(operation.text) once its previous request is answered",
         "\(client) queues a request",

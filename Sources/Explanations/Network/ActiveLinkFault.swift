@@ -45,7 +45,7 @@ package struct TimeoutOverride: Hashable, Sendable {
 }
 
 extension World {
-  /// Every fault that is in force on a link; all descriptions of link faults start from this list.
+  /// Every active fault on a link; all descriptions of link faults are derived from this list.
   package var activeLinkFaults: [ActiveLinkFault] {
     networkFaults.flatMap { fault in
       let effect: LinkEffect = fault.command.effectOnLinks
@@ -69,7 +69,8 @@ extension Command {
       -> LinkEffect
     {
       let words = LinkPattern(from: nil, to: nil, only: links.only).text.split(separator: " ")
-      // A fault of zero size exempts messages from a broader fault, so it is labelled "normal".
+      // A delay or percentage of zero exempts the messages from a broader fault, so it is labelled
+      // "normal".
       return .other(
         ([hasNoEffect ? "normal" : effect] + words.filter { $0 != "*>*" }.map(String.init))
           .joined(separator: " "))
@@ -96,7 +97,7 @@ extension Command {
 package enum LinkEffect: Hashable, Sendable, CustomStringConvertible {
   /// No message passes.
   case cut
-  /// Any other effect, as it is shown: `+300ms`, `cut COMMIT`.
+  /// Any other effect, as display text such as `+300ms` or `cut COMMIT`.
   case other(String)
 
   package var description: String { if case .other(let text) = self { text } else { "cut" } }

@@ -8,7 +8,7 @@ package struct LinkCondition: Hashable, Sendable {
     case duplicating, slow, lossy, held, cut, partitioned
   }
 
-  /// What happens to the messages.
+  /// What the fault does to the messages that it affects.
   enum Outcome: String, Hashable, Sendable {
     case duplicated, slow, lossy, lost, held, cut
   }
@@ -39,7 +39,9 @@ package struct LinkCondition: Hashable, Sendable {
 }
 
 extension [LinkCondition] {
-  /// The first fault, with the links of every fault that has the same effect.
+  /// The most severe fault, extended to the links of all faults with the same effect.
+  ///
+  /// The array must be sorted with the most severe fault first.
   package var mostSevere: LinkCondition? {
     guard var merged = first else { return nil }
     merged.links = filter { $0.kind == self[0].kind && $0.effect == self[0].effect }.flatMap(

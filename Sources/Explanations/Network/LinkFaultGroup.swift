@@ -1,7 +1,8 @@
 internal import PBFT
 internal import Simulation
 
-/// The links on which the same thing happens to the same kind of message, however many commands caused it.
+/// A set of links whose faults have the same outcome for the same kind of message, even if
+/// different commands injected them.
 struct LinkFaultGroup {
   /// The group's first fault, which represents all of them.
   private let condition: LinkCondition
@@ -13,7 +14,7 @@ struct LinkFaultGroup {
     let to: LinkEndpoint
   }
 
-  /// Groups faults, and keeps their order.
+  /// Groups the faults by outcome and message kind, in order of first appearance.
   static func groups(of conditions: [LinkCondition]) -> [LinkFaultGroup] {
     var groups: [LinkFaultGroup] = []
     for condition in conditions {
@@ -34,7 +35,8 @@ struct LinkFaultGroup {
   ///
   /// `ends` lists every endpoint of the network, and `names` formats a list of endpoints.
   func text(among ends: [LinkEndpoint], names: ([LinkEndpoint]) -> String) -> String {
-    // Clients send nothing to each other, and neither do the two copies of a replica.
+    // There are no links between two clients, or between the two copies of a replica that runs
+    // twice.
     let allLinks: [Ends] = ends.flatMap { from in
       ends.filter { $0.principal != from.principal && ($0.isReplica || from.isReplica) }
         .map { Ends(from: from, to: $0) }

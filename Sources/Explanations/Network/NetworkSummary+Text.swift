@@ -65,8 +65,8 @@ extension NetworkSummary {
     ]
   }
 
-  /// One phrase for the partition, for each other link fault and for each timeout override,
-  /// suitable for reading aloud.
+  /// One phrase each for the partition, every other link fault, and every replica with its own
+  /// timeout.
   package var sentences: [String] {
     let partition = groups.map(Self.fullList).joined(separator: " | ")
     return (groups.isEmpty ? [] : ["partition \(partition)"])
@@ -99,8 +99,10 @@ extension NetworkSummary {
     return Self.joinVariants([links, timeout], ", ")
   }
 
-  /// Describes the faults between a replica and `others`, separately for each instance of the
-  /// replica if their faults differ.
+  /// Describes the link faults between a replica and `others`.
+  ///
+  /// If the replica runs as two copies (twins) whose faults differ, each copy is described
+  /// separately.
   private func phrases(
     of principal: Principal, _ others: [LinkEndpoint], _ names: ([LinkEndpoint]) -> String
   ) -> String {
@@ -155,8 +157,10 @@ extension NetworkSummary {
     return faults.compactMap { fault in
       guard unlisted.contains(fault) else { return nil }
       let (from, to) = (fault.from, fault.to)
-      /// Describes the links as `name` and marks them as listed; nil unless all of them have the
-      /// fault and are still unlisted.
+      /// Returns one phrase for all `links`, written as `name`, and removes their faults from
+      /// `unlistedFaults`.
+      ///
+      /// The result is nil if any of the links lacks the fault or has already been described.
       func listOnce(_ name: String, _ links: [(LinkEndpoint, LinkEndpoint)]) -> String? {
         let linkFaults = links.lazy.map { ActiveLinkFault(from: $0, to: $1, effect: fault.effect) }
         guard linkFaults.allSatisfy({ unlisted.contains($0) }) else { return nil }
@@ -175,10 +179,10 @@ extension NetworkSummary {
 
   // MARK: Names
 
-  /// Joins several items, each given in variants from long to short, into line variants from long
-  /// to short.
+  /// Joins items into alternative lines, from longest to shortest.
   ///
-  /// An item with fewer variants is shortened last.
+  /// Each item is itself a list of alternative texts from longest to shortest. Items with fewer
+  /// alternatives are shortened later.
   private static func joinVariants(_ items: [[String]], _ separator: String) -> [String] {
     let items = items.filter { !$0.isEmpty }
     let variantCount = items.map(\.count).max() ?? 0
