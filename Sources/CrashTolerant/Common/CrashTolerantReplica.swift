@@ -48,7 +48,8 @@ protocol CrashTolerantReplica {
   /// Whether the replica has sent a message that still needs an answer.
   var awaitsAnswer: Bool { get }
 
-  /// Whether a replica has yet to acknowledge the last executed sequence number to this leader.
+  /// Returns whether this leader still lacks `replica`'s acknowledgement of the last executed
+  /// sequence number.
   func isLagging(_ replica: ReplicaID) -> Bool
 
   /// Handles the expiry of the view-change timer.
@@ -71,7 +72,7 @@ extension CrashTolerantReplica {
     effects.append(.send(makeMessage(content), to: .replica(other)))
   }
 
-  /// The message's view and this replica's view, as the values of a rule result.
+  /// Returns the message's view and this replica's view, as labelled numbers for a `RuleResult`.
   func viewValues(_ message: CrashTolerantMessage) -> Values {
     Values(.view, message.view.number, .ownView, currentView.number)
   }
@@ -116,7 +117,7 @@ extension CrashTolerantReplica {
     return .accepted(.requestAtPrimary, Values(.n, propose(request, &effects).number))
   }
 
-  /// A new leader proposes the waiting requests that its log does not hold.
+  /// Proposes, at a new leader, the waiting requests that are not yet in its log.
   mutating func proposeWaiting(_ effects: inout [Effect]) {
     for request in executor.waiting where !isOrdered(request) { _ = propose(request, &effects) }
   }

@@ -11,7 +11,8 @@ package protocol MessageBuilder {
   /// A follower's acknowledgement of a sequence number.
   static func vote(for n: SequenceNumber) -> CrashTolerantMessage.Content
 
-  /// The message with which a replica asks for a view, and the view that the message names.
+  /// Returns the message with which a replica starts a change to `view`, and the view or ballot
+  /// that the message must carry.
   static func viewChange(
     to view: View, by replica: ReplicaID, executed: SequenceNumber
   ) -> (content: CrashTolerantMessage.Content, view: View)

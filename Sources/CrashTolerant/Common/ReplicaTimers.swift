@@ -1,11 +1,12 @@
 internal import PBFT
 
-/// One timer of a VR or Multi-Paxos replica, which runs for as long as its condition holds.
+/// One timer of a VR or Multi-Paxos replica, which the replica starts or stops as needed after each
+/// event.
 struct ReplicaTimer: Hashable, Sendable {
   let name: TimerName
   private(set) var isSet = false
   private var token = 0
-  /// The caller's progress counter at the time that the timer was set.
+  /// The `progress` value that was passed to `update` when the timer was last started.
   private var progressWhenSet = 0
 
   init(_ name: TimerName) { self.name = name }

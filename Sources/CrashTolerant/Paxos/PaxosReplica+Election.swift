@@ -4,8 +4,8 @@ public import PBFT
 /// promised it (Paxos Made Simple §2.2, §2.4).
 extension PaxosReplica {
   mutating func startElection(_ effects: inout [Effect]) {
-    // A replica never reuses a round, even after a restart, because it promises its own ballot on
-    // disk (Paxos Made Simple §2.5).
+    // A replica never reuses a ballot, even after a restart, because it records each of its own
+    // ballots on disk (Paxos Made Simple §2.5).
     round += 1
     promised = View(id.index, in: round)
     electionsWithoutProgress += 1
@@ -56,7 +56,7 @@ extension PaxosReplica {
     role = .leader
     reportRule(promiseTally, &effects)
     effects.append(.observed(.view(promised, active: true, nil)))
-    // Adopt directly the entries that a PROMISE reports as already chosen.
+    // Store the entries that a PROMISE reports as already chosen, without waiting for new votes.
     for entry in promises.flatMap(\.accepted) where entry.isChosen && entry.sequence > executed {
       adopt(entry, &effects)
     }

@@ -3,11 +3,11 @@ internal import PBFT
 /// The learner role: the leader announces which values are chosen, and a replica fetches any that
 /// it lacks (Paxos Made Simple §2.3, §3).
 extension PaxosReplica {
-  /// Handles COMMIT(b, k): marks the entries up to k accepted in ballot b as chosen, and fetches
-  /// the rest.
+  /// Handles COMMIT(b, k): marks as chosen the entries up to sequence number k that were accepted
+  /// in ballot b, and fetches the other entries up to k.
   ///
-  /// A COMMIT carries no values, so an entry accepted in another ballot may not be the chosen value
-  /// (not in the paper).
+  /// A COMMIT carries no values, and an entry accepted in another ballot may differ from the chosen
+  /// value. This message is not in the paper.
   mutating func learn(
     upTo committed: SequenceNumber, _ message: CrashTolerantMessage, _ effects: inout [Effect]
   ) -> RuleResult {
@@ -39,7 +39,8 @@ extension PaxosReplica {
     send(.catchUp(from: executed.next), to: pendingCatchUp.replica, &effects)
   }
 
-  /// Answers a CATCH-UP; any replica that knows the chosen values can.
+  /// Answers a CATCH-UP with the entries from `start` on that this replica knows to be chosen,
+  /// whether or not it is the leader.
   func answerCatchUp(
     from start: SequenceNumber, _ message: CrashTolerantMessage, _ effects: inout [Effect]
   ) -> RuleResult {

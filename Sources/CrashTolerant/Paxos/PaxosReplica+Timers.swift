@@ -12,9 +12,9 @@ extension PaxosReplica {
   /// How long a follower waits for the leader before starting an election, or nil if it is not
   /// waiting.
   ///
-  /// Competing proposers could pre-empt each other for ever, so the timeout grows after each failed
-  /// election and is shortest for the replica after the leader. Paxos Made Simple §2.4 leaves the
-  /// method open.
+  /// Competing proposers could pre-empt each other for ever. The timeout therefore grows after each
+  /// failed election, and is shortest for the replica whose ID follows the leader's. Paxos Made
+  /// Simple §2.4 leaves the method open.
   var leaderTimeout: Duration? {
     guard role == .follower, hasUnexecuted || !waiting.isEmpty || settings.heartbeat != nil else {
       return nil

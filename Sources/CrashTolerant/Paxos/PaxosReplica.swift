@@ -3,9 +3,9 @@ public import PBFT
 /// A Multi-Paxos replica with a stable leader, as a state machine from events to effects (Lamport,
 /// Paxos Made Simple).
 ///
-/// Every replica is a proposer, an acceptor and a learner. Replicas share no common view: each
-/// treats the owner of its highest promised ballot as the leader. A ballot is stored as a view:
-/// `1.2` is round 1 of R2, with rounds counted from zero.
+/// Every replica is a proposer, an acceptor and a learner. Each replica treats the owner of the
+/// highest ballot that it has promised as the leader. Ballots are stored in the type `View`: `1.2`
+/// is round 1 of replica R2, with rounds counted from zero.
 public struct PaxosReplica: CrashTolerantReplica, Equatable, Sendable {
   public enum Role: Int, Hashable, Sendable {
     case follower, candidate, leader
@@ -64,8 +64,8 @@ public struct PaxosReplica: CrashTolerantReplica, Equatable, Sendable {
     var senders = ReplicaSet()
   }
 
-  /// An unanswered CATCH-UP: the sequence number up to which the replica is behind, and the replica
-  /// that it asked last.
+  /// An unanswered request for missing chosen entries, with the last sequence number needed and the
+  /// replica that was asked most recently.
   struct CatchUpRequest: Hashable, Sendable {
     var end: SequenceNumber
     var replica: ReplicaID
@@ -122,8 +122,10 @@ public struct PaxosReplica: CrashTolerantReplica, Equatable, Sendable {
     entries[firstEntryIndex(from: executed.next)...]
   }
 
-  /// Returns whether n is close enough to `executed` for a leader to fill the gap; only a Byzantine
-  /// sender exceeds the limit.
+  /// Returns whether n is at most 4,000 above the last executed sequence number.
+  ///
+  /// The limit bounds the gap that a leader must fill with no-ops, and only a Byzantine sender
+  /// exceeds it.
   func isWithinGapLimit(_ n: SequenceNumber) -> Bool { n > .zero && n <= executed + 4_000 }
 
   /// Replaces the signer with another signer of the same owner.
@@ -138,7 +140,7 @@ public struct PaxosReplica: CrashTolerantReplica, Equatable, Sendable {
 
   // MARK: Events
 
-  /// Handles a message, appends the resulting effects and returns the message's rule result.
+  /// Handles a message, appends the resulting effects, and returns the verdict on the message.
   public mutating func receive(
     _ message: Message, over link: Principal, into effects: inout [Effect]
   ) -> RuleResult {

@@ -1,8 +1,8 @@
 public import PBFT
 
 extension StableStorage {
-  /// Returns a refusal for each promise or accepted entry that a Multi-Paxos replica would forget
-  /// by restarting from this disk.
+  /// Returns a rule violation for each promise or accepted entry that a Multi-Paxos replica would
+  /// forget by restarting from this disk.
   public func forgottenPromises(of replica: PaxosReplica) -> [RuleResult] {
     let disk = crashTolerant ?? CrashTolerantDisk()
     var results: [RuleResult] = []

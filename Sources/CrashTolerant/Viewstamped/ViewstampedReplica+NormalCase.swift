@@ -1,25 +1,27 @@
 public import PBFT
 
 /// The normal case: the primary orders requests, the backups acknowledge them, and the primary
-/// announces the commits (VRR 4.1).
+/// announces the commits (VR Revisited §4.1).
 extension ViewstampedReplica {
-  /// The reason to ignore client requests while the replica is recovering; nil otherwise (VRR 4.3).
+  /// The reason to ignore client requests while the replica is recovering; nil otherwise (VR
+  /// Revisited §4.3).
   var requestRejection: RuleResult? {
     status == .recovering ? .refused(.recoveringSilent, Values(.replica, id.index)) : nil
   }
 
   var knownLeader: ReplicaID? { status == .normal ? primary : nil }
 
-  /// Whether the unexecuted part of the log holds this request, or a later request from the same
-  /// client.
+  /// Returns whether the unexecuted part of the log holds this request, or a later request from the
+  /// same client.
   ///
-  /// The log itself is searched, so that replacing the log can never leave a request blocked.
+  /// Searching the log itself ensures that a request can be proposed again if a view change drops
+  /// it from the log.
   func isOrdered(_ request: Request) -> Bool {
     entries.dropFirst(executed.number).contains { $0.containsOrSupersedes(request) }
   }
 
   /// Appends a request to the primary's log, broadcasts its PREPARE and returns its sequence number
-  /// (VRR 4.1).
+  /// (VR Revisited §4.1).
   mutating func propose(_ request: Request, _ effects: inout [Effect]) -> SequenceNumber {
     let batch = Batch([request])
     append(batch, &effects)
@@ -54,7 +56,7 @@ extension ViewstampedReplica {
     _ effects: inout [Effect]
   ) -> RuleResult {
     // A replica stops acknowledging PREPAREs of a view that it has left, unless that rule is
-    // disabled (VRR 4.1, 8.1).
+    // disabled (VR Revisited §4.1, §8.1).
     let acceptsLatePrepare =
       status == .viewChange && message.view == lastNormalView && isOff(.viewChangingSilent)
     guard acceptsLatePrepare || isInActiveView(message) else {
@@ -65,7 +67,8 @@ extension ViewstampedReplica {
     }
     let values = Values(.n, n.number, .executed, executed.number, .have, logEnd.number)
     if n > logEnd.next {
-      // Acknowledgements are cumulative, so entry n is appended only after entry n - 1 (VRR 4.1).
+      // Acknowledgements are cumulative, so entry n is appended only after entry n - 1 (VR
+      // Revisited §4.1).
       if !bufferedPrepares.contains(where: { $0.sequence == n }),
         bufferedPrepares.count < Self.maxBufferedPrepares
       {
@@ -112,7 +115,7 @@ extension ViewstampedReplica {
 
   /// Handles a COMMIT.
   ///
-  /// A backup trusts the primary's commit number and counts no votes (VRR 4.1).
+  /// A backup trusts the primary's commit number and counts no votes (VR Revisited §4.1).
   mutating func handleCommit(
     _ committed: SequenceNumber, _ message: CrashTolerantMessage, _ effects: inout [Effect]
   ) -> RuleResult {
@@ -142,7 +145,7 @@ extension ViewstampedReplica {
     guard message.view > view || status == .viewChange else {
       return .refused(.sameView, viewValues(message))
     }
-    // This replica has missed the START-VIEW, so it requests the log instead (VRR 5.2).
+    // This replica has missed the START-VIEW, so it requests the log instead (VR Revisited §5.2).
     requestState(message.view, after: executed, &effects)
     return .kept(.sameView, viewValues(message))
   }
@@ -198,7 +201,7 @@ extension ViewstampedReplica {
   /// The number of backups that form a quorum together with the primary.
   var requiredAcknowledgements: Int { settings.needs.prepares }
 
-  /// Commits and executes each entry that enough backups have acknowledged (VRR 4.1).
+  /// Commits and executes each entry that enough backups have acknowledged (VR Revisited §4.1).
   mutating func commit(_ effects: inout [Effect]) {
     while executed < logEnd {
       let n = executed.next

@@ -1,7 +1,7 @@
 internal import PBFT
 
-/// State transfer for a replica that has missed messages (VRR 5.2), and recovery for one that has
-/// lost its state (VRR 4.3).
+/// State transfer for a replica that has missed messages (VR Revisited §5.2), and recovery for one
+/// that has lost its state (VR Revisited §4.3).
 extension ViewstampedReplica {
   /// Sends a GET-STATE for the view's log entries after `start`, unless the same request is already
   /// pending.
@@ -9,7 +9,8 @@ extension ViewstampedReplica {
     let isAlreadyRequested = stateRequest.map { $0.view == view && $0.start == start } ?? false
     guard !isAlreadyRequested else { return }
     if view > self.view, isOff(.transferKeepsLog) {
-      // The paper truncates the log at this point, before the replacement entries arrive (VRR 5.2).
+      // The paper truncates the log at this point, before the replacement entries arrive (VR
+      // Revisited §5.2).
       truncateLog(after: executed.number, &effects)
     }
     let primary = settings.primary(of: view)
@@ -32,7 +33,8 @@ extension ViewstampedReplica {
   func handleGetState(
     _ start: SequenceNumber, _ message: CrashTolerantMessage, _ effects: inout [Effect]
   ) -> RuleResult {
-    // A replica in another view, or in a view change, has no log for the requested view (VRR 5.2).
+    // A replica in another view, or in a view change, has no log for the requested view (VR
+    // Revisited §5.2).
     guard isInActiveView(message) else {
       // A sender in an older view has missed the START-VIEW, so resend it (not in the paper).
       if isLeader, message.view < view { send(.startView(ownLog), to: message.replica, &effects) }
@@ -94,8 +96,9 @@ extension ViewstampedReplica {
   ) -> RuleResult {
     guard status == .normal else { return .refused(.stateFromNormal, viewValues(message)) }
     guard message.view <= view else {
-      // The recovering replica had reached a later view. Start a view change so that it can rejoin,
-      // skipping that view if it would be the primary (not in the paper).
+      // The recovering replica had reached a later view, so start a change to that view to let it
+      // rejoin. If it would be the primary of that view, change to the following view instead (not
+      // in the paper).
       let senderIsPrimary = settings.primary(of: message.view) == message.replica
       startViewChange(to: senderIsPrimary ? message.view.next : message.view, &effects)
       return .kept(.viewSurvives, viewValues(message))
@@ -106,8 +109,8 @@ extension ViewstampedReplica {
 
   /// Handles a RECOVERY-RESPONSE.
   ///
-  /// Recovery completes with a quorum of responses that includes the log of the primary of their
-  /// highest view (VRR 4.3).
+  /// Recovery needs responses from a quorum. One of them must come from the primary of the highest
+  /// view reported, and carry its log (VR Revisited §4.3).
   mutating func handleRecoveryResponse(
     _ message: CrashTolerantMessage, _ nonce: Int, _ log: ViewLog?, _ effects: inout [Effect]
   ) -> RuleResult {

@@ -14,8 +14,9 @@ extension ViewstampedReplica {
   var leaderTimeout: Duration? {
     let isNeeded =
       switch status {
-      // A backup waits while it knows of an unexecuted request, or expects heartbeats (VRR 4.2).
-      // The first condition is taken from PBFT, so that the protocols can be compared.
+      // A backup runs the timer if it expects heartbeats (VR Revisited §4.2) or knows of an
+      // unexecuted request. The second condition is taken from PBFT, so that the protocols can be
+      // compared.
       case .normal:
         !isPrimary && (!waiting.isEmpty || logEnd > executed || settings.heartbeat != nil)
       // The timer starts once a quorum is known to have entered this view (not in the paper).
@@ -56,8 +57,8 @@ extension ViewstampedReplica {
     }
   }
 
-  /// Resends the PREPAREs of uncommitted entries or, if there are none, reminds lagging backups of
-  /// the last commit up to six times.
+  /// Resends the PREPAREs of uncommitted entries or, if there are none, resends the last COMMIT to
+  /// lagging backups (up to six times).
   private mutating func resendAsPrimary(_ effects: inout [Effect]) {
     // A replica misled by a Byzantine peer may have executed beyond the end of its current log.
     guard logEnd > executed else { return remindLagging(&effects) }

@@ -1,7 +1,7 @@
 internal import PBFT
 
 /// The view change: all replicas move to the next view, whose primary adopts the most recent log
-/// (VRR 4.2).
+/// (VR Revisited §4.2).
 extension ViewstampedReplica {
   /// Starts a view change to a later view, and broadcasts START-VIEW-CHANGE.
   mutating func startViewChange(to view: View, _ effects: inout [Effect]) {
@@ -26,7 +26,8 @@ extension ViewstampedReplica {
 
   /// Submits this replica's DO-VIEW-CHANGE once a quorum has entered the view.
   ///
-  /// Waiting for a quorum ensures that the view is not forgotten in a crash (VRR 4.2, 8.2).
+  /// Waiting for a quorum ensures that the view is not forgotten in a crash (VR Revisited §4.2,
+  /// §8.2).
   mutating func submitLogIfReady(_ effects: inout [Effect]) {
     guard status == .viewChange, !hasSubmittedLog else { return }
     let tally = startViewChangeTally
@@ -60,8 +61,8 @@ extension ViewstampedReplica {
 
   /// Joins the sender's view change, and records that the sender takes part in it.
   ///
-  /// One message is enough, because VR assumes no Byzantine replicas (VRR 4.2). Returns the reason
-  /// to ignore the message, or nil if it counts.
+  /// One message is enough, because VR assumes no Byzantine replicas (VR Revisited §4.2). Returns
+  /// the reason to ignore the message, or nil if it counts.
   private mutating func joinViewChange(
     _ message: CrashTolerantMessage, _ effects: inout [Effect]
   ) -> RuleResult? {
@@ -107,7 +108,8 @@ extension ViewstampedReplica {
     .tally(.doViewChangeQuorum, have: doViewChanges.count, need: settings.needs.newView, in: view)
   }
 
-  /// Starts the view once the new primary has the logs of a quorum, including its own (VRR 4.2).
+  /// Starts the view once the new primary has the logs of a quorum, including its own (VR Revisited
+  /// §4.2).
   private mutating func startViewIfReady(_ effects: inout [Effect]) {
     guard status == .viewChange, hasSubmittedLog, doViewChangeTally.verdict == .accepted,
       let choice = bestDoViewChange
@@ -140,7 +142,8 @@ extension ViewstampedReplica {
     proposeWaiting(&effects)
   }
 
-  /// The DO-VIEW-CHANGE with the highest last normal view, whose log the new primary adopts.
+  /// The DO-VIEW-CHANGE whose log the new primary adopts: the one whose sender was in normal
+  /// operation in the highest view.
   ///
   /// Ties go to the longer log, and then to the lower replica ID.
   public var bestDoViewChange: DoViewChange? {
@@ -172,14 +175,14 @@ extension ViewstampedReplica {
     return .accepted(.startViewOnce, values)
   }
 
-  /// The current view and the last normal view, as the values of a rule result.
+  /// The current view and the last view with normal status, as labelled numbers for a `RuleResult`.
   private var lastNormalViewValues: Values {
     Values(.view, view.number, .ownView, lastNormalView.number)
   }
 
   /// Returns to normal status in the current view.
   ///
-  /// The last normal view is updated here, not at the start of the view change (VRR 4.2).
+  /// The last normal view is updated here, not at the start of the view change (VR Revisited §4.2).
   mutating func becomeNormal(_ effects: inout [Effect]) {
     status = .normal
     lastNormalView = view

@@ -1,12 +1,11 @@
 public import PBFT
 
-/// A replica of Viewstamped Replication, as a state machine that turns events into effects.
+/// A replica of Viewstamped Replication (VR), as a state machine that turns events into effects.
 ///
-/// It follows "Viewstamped Replication Revisited" (Liskov and Cowling 2012), whose sections are
-/// cited as VRR. It tolerates crashes and lost, delayed or duplicated messages, but not Byzantine
-/// faults.
+/// It follows "Viewstamped Replication Revisited" (Liskov and Cowling 2012), cited as VR Revisited.
+/// It tolerates crashes and lost, delayed or duplicated messages, but not Byzantine faults.
 public struct ViewstampedReplica: CrashTolerantReplica, Equatable, Sendable {
-  /// The sub-protocol that a replica is currently running (VRR 4).
+  /// The sub-protocol that a replica is currently running (VR Revisited §4).
   public enum Status: Int, Hashable, Sendable {
     case normal, viewChange, recovering
 
@@ -24,8 +23,8 @@ public struct ViewstampedReplica: CrashTolerantReplica, Equatable, Sendable {
   // Persistent state
   public internal(set) var view = View(0)
   public internal(set) var status = Status.normal
-  /// The last view in which the replica's status was normal, which shows how recent its log is (VRR
-  /// 4.2).
+  /// The last view in which the replica's status was normal, which shows how recent its log is (VR
+  /// Revisited §4.2).
   public internal(set) var lastNormalView = View(0)
   /// The log entries, starting at sequence number 1.
   package internal(set) var entries: SharedList<Batch> = SharedList()
@@ -37,7 +36,8 @@ public struct ViewstampedReplica: CrashTolerantReplica, Equatable, Sendable {
   var acknowledged: [SequenceNumber]
   /// The highest sequence number that the primary has announced as committed.
   var lastAnnouncedCommit = SequenceNumber.zero
-  /// The number of commit reminders sent to lagging backups since the last execution.
+  /// The number of times that the primary has resent its COMMIT to lagging backups since its last
+  /// execution.
   var commitResendCount = 0
 
   // View-change state
@@ -78,12 +78,13 @@ public struct ViewstampedReplica: CrashTolerantReplica, Equatable, Sendable {
     var replica: ReplicaID
   }
 
-  /// The progress of the recovery protocol at a replica that has lost its state (VRR 4.3).
+  /// The progress of the recovery protocol at a replica that has lost its state (VR Revisited
+  /// §4.3).
   struct Recovery: Hashable, Sendable {
     let nonce: Int
     /// The highest view that the replica had entered, read from disk.
     ///
-    /// It must not recover into an earlier view.
+    /// The replica must not recover into an earlier view.
     let minimumView: View
     var responses: [Response] = []
 
@@ -104,7 +105,7 @@ public struct ViewstampedReplica: CrashTolerantReplica, Equatable, Sendable {
     view = disk.view
     guard !disk.isEmpty else {
       // A replica that has lost its log must not vote, because it could contradict its earlier
-      // messages (VRR 4.3).
+      // messages (VR Revisited §4.3).
       guard !isOff(.recoveringSilent) else { return }
       status = .recovering
       recovery = Recovery(nonce: disk.nonce + 1, minimumView: disk.view)
@@ -158,7 +159,7 @@ public struct ViewstampedReplica: CrashTolerantReplica, Equatable, Sendable {
   mutating func process(_ message: CrashTolerantMessage, _ effects: inout [Effect]) -> RuleResult {
     if status == .recovering {
       guard case .recoveryResponse(let nonce, let log) = message.content else {
-        // A recovering replica ignores every message except RECOVERY-RESPONSE (VRR 4.3).
+        // A recovering replica ignores every message except RECOVERY-RESPONSE (VR Revisited §4.3).
         return .refused(.recoveringSilent, Values(.replica, message.replica.index))
       }
       return handleRecoveryResponse(message, nonce, log, &effects)
@@ -190,7 +191,8 @@ public struct ViewstampedReplica: CrashTolerantReplica, Equatable, Sendable {
     case .timer(let name, let token): timerFired(name, token, &effects)
     case .restart: resume(&effects)
     case .reconnected:
-      // Restart the commit reminders, which may have been lost while the link was down.
+      // Allow COMMITs to be resent to lagging backups again, because earlier ones may have been
+      // lost while the link was down.
       commitResendCount = 0
     }
     updateTimers(&effects)
@@ -199,8 +201,8 @@ public struct ViewstampedReplica: CrashTolerantReplica, Equatable, Sendable {
   private mutating func resume(_ effects: inout [Effect]) {
     replicaTimers.resetAfterCrash()
     if recovery != nil { return broadcastRecovery(&effects) }
-    // Request any missed entries at once, because no message may reveal the gap for a long time
-    // (not in the paper).
+    // Request any missed entries at once, because the replica might otherwise not notice the gap
+    // for a long time (not in the paper).
     if status == .normal { requestState(view, after: logEnd, &effects) }
   }
 

@@ -1,8 +1,8 @@
 /// Where a rule or an invariant comes from: a section of a paper, or an addition of this project.
 package enum Citation: Hashable, Sendable {
-  /// Castro and Liskov, OSDI '99.
+  /// A section of the PBFT paper (Castro and Liskov, OSDI '99).
   case osdi(String)
-  /// The journal version, TOCS 2002.
+  /// A section of the PBFT paper's journal version (TOCS 2002).
   case tocs(String)
   /// Liskov and Cowling, *Viewstamped Replication Revisited*, 2012.
   case vrr(String)

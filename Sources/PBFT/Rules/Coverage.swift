@@ -3,13 +3,16 @@
 public struct Coverage: Hashable, Sendable {
   /// Two counters per rule, ordered by the rule's raw value: accepted, then not accepted.
   private var counts = Array(repeating: Int32(0), count: 2 * Rule.allCases.count)
-  /// The rules that have ever given the verdict `not yet`.
+  /// The rules that have ever reported that their condition is not met yet (the verdict `not yet`).
   package private(set) var notYet: RuleSet = []
-  /// The rules that have ever given the verdict `nothing new`.
+  /// The rules that have ever ignored a message as a duplicate or obsolete (the verdict `nothing
+  /// new`).
   package private(set) var nothingNew: RuleSet = []
 
-  /// Creates empty coverage, counting only the cluster-size check of PBFT `settings`, even if they
-  /// are invalid.
+  /// Creates coverage with all counts at zero, except that the cluster-size rule is counted once if
+  /// PBFT `settings` are given.
+  ///
+  /// The settings need not be valid.
   public init(of settings: Settings? = nil) {
     if let settings, settings.protocol == .pbft {
       count(settings.clusterSizeResult, without: settings.rulesOff)
@@ -25,8 +28,8 @@ public struct Coverage: Hashable, Sendable {
   /// Counts a rule result; `kind` is the kind of message that was checked, or nil if there was
   /// none.
   ///
-  /// Each rule that the message passed before the deciding rule counts as accepted. Disabled rules
-  /// are not counted.
+  /// Every rule that the message passed before it reached `result.rule` counts as accepted.
+  /// Disabled rules are not counted.
   public mutating func count(
     _ result: RuleResult, of kind: Message.Kind? = nil, without rulesOff: RuleSet = []
   ) {
@@ -45,8 +48,8 @@ public struct Coverage: Hashable, Sendable {
 
   private mutating func add(_ rule: Rule, _ isAccepted: Bool, _ rulesOff: RuleSet) {
     guard !rulesOff.contains(rule) else { return }
-    // The counters are 32 bits wide to keep the copy saved with each step small; no run is long
-    // enough to overflow them.
+    // The counters have only 32 bits, because a copy is saved with each simulation step. No run is
+    // long enough to overflow them.
     counts[2 * Int(rule.rawValue) + (isAccepted ? 0 : 1)] &+= 1
   }
 
@@ -61,7 +64,9 @@ public struct Coverage: Hashable, Sendable {
 }
 
 extension RuleResult {
-  /// Returns the rules in `path` that a message of this kind passed before it received this result.
+  /// Returns the rules that a message passed before it received this result.
+  ///
+  /// `path` lists the rules applied to that kind of message, in order.
   func passedRules(in path: [Rule], for kind: Message.Kind) -> ArraySlice<Rule> {
     let end: Int?
     switch rule {
@@ -70,7 +75,8 @@ extension RuleResult {
     case .recoveringSilent: end = path.startIndex
     // In a reconfigurable cluster, the epoch is checked first.
     case .sameEpoch, .oldVotesVoid: end = path.startIndex
-    // With MACs, the sender's link and key are checked next after the MAC itself.
+    // With MACs, the checks that the message was not forwarded and uses the current key come right
+    // after the check of the MAC itself.
     case .ownWords where verdict == .refused, .keyCurrent where kind != .newKey:
       end = path.firstIndex(of: .authentic).map { $0 + 1 }
     case .requestVouched: end = path.firstIndex(of: .requestsAuthentic)
@@ -83,13 +89,14 @@ extension RuleResult {
     case .withinWatermarks where kind == .decided, .requestsAuthentic where kind == .decided:
       end = path.firstIndex(of: .decisionVouched)
     case .repliesOfEpoch: end = path.firstIndex(of: .replyCurrent)
-    // A full buffer or an already buffered duplicate stops a message at the buffering rule.
+    // A message rejected because the buffer is full or already holds it has passed only the rules
+    // before `higherViewKept`.
     case .bufferBound: end = path.firstIndex(of: .higherViewKept)
     case .oneVote where values[.n] == nil: end = path.firstIndex(of: .higherViewKept)
     default: end = path.firstIndex(of: rule)
     }
-    // A rule outside the path, such as a rule for proposing an accepted request, applies after the
-    // whole path has passed.
+    // If the result's rule is not in `path`, as with the rules for proposing a request, the message
+    // has passed every rule in `path`.
     return path[..<(end ?? path.endIndex)]
   }
 }

@@ -39,9 +39,9 @@ extension Rule {
 
   public func section(in protocol: ReplicationProtocol) -> String { source(in: `protocol`).short }
 
-  /// Returns the rule's source for a protocol.
+  /// Returns the citation for the rule in the given protocol.
   ///
-  /// A PBFT rule reused in another protocol counts as this project's addition, unless its
+  /// A PBFT rule reused in another protocol is cited as this project's addition, unless its
   /// definition cites that protocol's paper.
   package func source(in protocol: ReplicationProtocol) -> Citation {
     definition.variant(\.source, in: `protocol`)
@@ -57,10 +57,11 @@ extension Rule {
   package var feature: OptionalFeature? { definition.feature }
   package var enablingSettings: String? { feature?.settingsText }
 
-  /// The quantities on which the rule's results are based; some results carry only a subset.
+  /// The labels of the numbers that are reported with the rule's results; some results carry only a
+  /// subset.
   ///
-  /// A rule that is only ever reported with another has none of its own: see
-  /// ``RuleResult/conclusions(of:_:)``.
+  /// The list is empty for a rule whose results are only derived from those of other rules: see
+  /// ``RuleResult/forEachConclusion(of:_:)``.
   public var quantities: [Quantity] { definition.quantities }
 
   /// The guarantee that is lost if the rule is disabled.
@@ -73,7 +74,7 @@ extension Rule {
     }
   }
 
-  /// Why the rule is redundant; nil if something breaks without it.
+  /// The reason why the rule is redundant, or nil if disabling the rule loses a guarantee.
   public var redundancyReason: String? {
     if case .redundant(let reason) = definition.purpose { reason } else { nil }
   }

@@ -9,7 +9,7 @@ public enum Rule: UInt8, Hashable, Sendable, CaseIterable {
   case requestFresh, requestNewest, requestAtPrimary, relayRequest, requestDuringViewChange
   // The primary (§4.2)
   case flowControl, assignNumber, logSlack, idleNull
-  // Every message of the three phases (§4.2)
+  // Checks shared by PRE-PREPARE, PREPARE and COMMIT (§4.2)
   case active, sameView, higherViewKept, bufferBound, withinWatermarks, oneVote
   // PRE-PREPARE
   case fromPrimary, digestMatches, requestsAuthentic, onePrePrepare
@@ -40,7 +40,7 @@ public enum Rule: UInt8, Hashable, Sendable, CaseIterable {
   case administratorAsks, changeForEpoch, oneChange, leastMembers, changeAtCheckpoint
   case oldVotesVoid, fillToCheckpoint, pendingWaits, stableHandOver, sameEpoch, epochProof
   case stayUntilTakenOver, oldKeysErased, repliesOfEpoch
-  // Several requests of a client at once, and the primary's clock
+  // Several outstanding requests per client, and agreement on the primary's clock reading
   case clientOrder, clientWindow, clockNear, clockOnce
   // MACs and their view change (§5.2; TOCS 2002, §4.3, §4.5, §5.2.2)
   case ownWords, keyCurrent, requestVouched, prePreparedSet, claimsInWindow, viewChangeAck

@@ -9,7 +9,8 @@ package struct RuleDefinition: Sendable {
   package let topic: Topic
   let purpose: Purpose
   let quantities: [Quantity]
-  /// The feature without which the rule is never applied.
+  /// The optional feature that must be enabled for the rule to apply, or nil if the rule needs
+  /// none.
   let feature: OptionalFeature?
   let statement: String
   let disabling: Disabling
@@ -26,7 +27,7 @@ package struct RuleDefinition: Sendable {
     (self.disabling, self.variants) = (disabling, variants)
   }
 
-  /// The heading under which the rule's demo is listed, in the order of that list.
+  /// The headings under which the rules' demo scenarios are listed, in display order.
   package enum Topic: Sendable, CaseIterable {
     case normalCase, quorums, viewChanges, timeouts, byzantine, checkpoints, recovery
     case macs, optimisations, reconfiguration, otherProtocols

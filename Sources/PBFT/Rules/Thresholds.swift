@@ -30,8 +30,8 @@ public struct Thresholds: Hashable, Sendable {
   }
 
   init(_ cluster: Cluster, without rulesOff: RuleSet) {
-    // Any two quorums share a correct replica (§4). Disabling the rule shrinks quorums by one, so
-    // they may share only faulty replicas.
+    // Any two quorums share a correct replica (§4). Disabling the rule `quorum` or `majority`
+    // shrinks quorums by one vote, which removes that guarantee.
     let isQuorumReduced = rulesOff.contains(.quorum) || rulesOff.contains(.majority)
     let quorum = isQuorumReduced ? cluster.quorum - 1 : cluster.quorum
     // 2f PREPAREs and the PRE-PREPARE are a quorum of 2f + 1 (§4.2).
@@ -40,7 +40,8 @@ public struct Thresholds: Hashable, Sendable {
     // The PRE-PREPARE is the primary's vote (§4.2). With that rule disabled, one more PREPARE is
     // needed instead.
     let prepares = basePrepares + (rulesOff.contains(.primaryVotes) ? 1 : 0)
-    // 2f + 1 CHECKPOINTs: f + 1 correct replicas hold the state (§4.3).
+    // A stable checkpoint needs 2f + 1 CHECKPOINTs, so that f + 1 correct replicas hold its state
+    // (§4.3).
     let stable = rulesOff.contains(.stableCheckpoint) ? cluster.weakQuorum : quorum
     // Any f + 1 replicas include at least one correct replica (§4.1, §4.5.2; TOCS 2002, §4.4).
     let stateTransfer = rulesOff.contains(.checkpointVouched) ? 1 : cluster.weakQuorum

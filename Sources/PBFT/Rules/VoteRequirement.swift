@@ -78,8 +78,9 @@ public struct VoteRequirement: Hashable, Sendable {
   /// Whether the threshold is unchanged by disabled rules.
   public var isStandard: Bool { effectiveCount == standardCount }
 
-  /// The threshold as text to follow a count such as `2 of`: `2f + 1 = 3`, or just `4` if n is not
-  /// 3f + 1.
+  /// The threshold as text, for use after a count such as `2 of`.
+  ///
+  /// The text is `2f + 1 = 3`, for example, or only the number if n is not 3f + 1.
   public var threshold: String {
     let standardText =
       eligibleVoterCount == nil ? "\(formula) = \(standardCount)" : "\(standardCount)"

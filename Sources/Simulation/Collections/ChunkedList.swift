@@ -1,6 +1,8 @@
 internal import PBFT
 
-/// A list that grows at its end and shares its older parts with its copies: the public form of `SharedList`.
+/// A list that grows at its end, and whose copies share the storage of older elements.
+///
+/// This is a public wrapper around `SharedList`.
 public struct ChunkedList<Element: Sendable>: Sendable {
   private var elements: SharedList<Element> = SharedList()
 

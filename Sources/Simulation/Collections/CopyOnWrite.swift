@@ -4,7 +4,8 @@
 /// uses the struct. Wrapping its large fields shortens both the copy and the build.
 @propertyWrapper
 package struct CopyOnWrite<Value: Sendable>: Sendable {
-  /// An array of one element, which provides the sharing.
+  /// An array that holds just the value, so that `Array`'s own copy-on-write shares it between
+  /// copies.
   private var storage: [Value]
 
   package init(wrappedValue: Value) { storage = [wrappedValue] }

@@ -1,6 +1,7 @@
 public import PBFT
 
-/// The distinct digests in order of first proposal, which determines their labels A, B and so on.
+/// The distinct batch digests in order of first proposal, which determines the letters (A, B, …)
+/// that label them on screen.
 ///
 /// Finding a digest's index needs no linear search. Copies of the list share unchanged storage.
 public struct DigestList: Sendable {

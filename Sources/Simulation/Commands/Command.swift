@@ -1,7 +1,7 @@
 public import PBFT
 
-/// An action that the user can perform on a ``World``; each case is one line of the scenario
-/// language.
+/// An action that the user can perform on the simulation (a ``World``); each case is one line of
+/// the scenario language.
 public indirect enum Command: Hashable, Sendable {
   // Time
   /// `step`: processes the next event.
@@ -26,9 +26,11 @@ public indirect enum Command: Hashable, Sendable {
   /// `alter REF view 3`: changes an in-flight message from a faulty sender, and signs it again with
   /// the sender's key.
   case alter(MessageReference, Alteration)
-  /// `drop each NEW-VIEW R1>* v1`: acts on every copy in flight that matches; the pattern names a kind of message.
+  /// `drop each NEW-VIEW R1>* v1`: applies an action to every in-flight message that matches the
+  /// pattern, which must name a message kind.
   ///
-  /// Each delivery is a step of its own. The other actions take one step for all copies.
+  /// Delivering takes one simulation step per message. Any other action takes a single step for all
+  /// the messages.
   case each(CopyAction, LinkPattern)
   /// `drop REF if any`: performs the wrapped message command, or does nothing if no message
   /// matches.
@@ -114,11 +116,11 @@ public indirect enum Command: Hashable, Sendable {
   ///
   /// The replica still counts as faulty.
   case honest(ReplicaID)
-  /// `twin R3 R1 alice | R0 R2`: runs the replica as two honest copies that share one key, one copy
-  /// for each group.
+  /// `twin R3 R1 alice | R0 R2`: runs the replica as two honest copies that share one key, each
+  /// connected to one of the two groups.
   ///
-  /// Participants in neither group talk to both copies, so with a plain `twin R3` all participants
-  /// do. Repeating the command changes the groups but keeps the state of both copies.
+  /// A replica or client in neither group is connected to both copies. Repeating the command
+  /// changes the groups but keeps the state of both copies.
   case twin(ReplicaID, [[Principal]])
   /// `misbehave alice only-to R2`: makes a client faulty.
   ///
@@ -145,17 +147,18 @@ public struct Equivocation: Hashable, Sendable {
 
   /// The request that the primary proposes to each group of backups: `alice/1>R1,R2 bob/1>R3`.
   ///
-  /// If this is empty, the first authentic request goes to the lower half of the backups and the
-  /// second to the rest.
+  /// If the list is empty, the first authentic request goes to the half of the backups with the
+  /// lower IDs, and the second request to the rest.
   public let shares: [Share]
   /// Whether the primary also sends each group a vote for that group's proposal (the `votes`
   /// option).
   ///
   /// Otherwise the primary falls silent after proposing.
   public let votes: Bool
-  /// `with R0`: the equivocating primary that this backup colludes with.
+  /// The equivocating primary that this backup colludes with, written `with R0`.
   ///
-  /// Both send each replica votes for the request that was proposed to that replica.
+  /// The primary and this backup both send each replica votes for the request that was proposed to
+  /// that replica.
   public let partner: ReplicaID?
 
   public init(shares: [Share] = [], votes: Bool = false) {
@@ -164,14 +167,14 @@ public struct Equivocation: Hashable, Sendable {
     partner = nil
   }
 
-  /// The plan of a backup that colludes with an equivocating primary.
+  /// Creates the behaviour of a backup that colludes with an equivocating primary.
   public init(with partner: ReplicaID) {
     (shares, votes) = ([], false)
     self.partner = partner
   }
 }
 
-/// A single message made up by a faulty replica for one recipient, signed with the key it holds.
+/// A single message that a faulty replica forges for one recipient and signs with its own key.
 public struct Forgery: Hashable, Sendable {
   public enum Content: Hashable, Sendable {
     /// `REQUEST alice/1`: a request that the replica has seen, sent again.
@@ -180,33 +183,36 @@ public struct Forgery: Hashable, Sendable {
     case prePrepare(View, SequenceNumber, DigestName)
     case prepare(View, SequenceNumber, DigestName)
     case commit(View, SequenceNumber, DigestName)
-    /// `CHECKPOINT n5 bogus`
+    /// `CHECKPOINT n5 bogus`: a CHECKPOINT with the given sequence number and state digest.
     case checkpoint(SequenceNumber, DigestName)
-    /// `REPLY v0 alice/1 LIE`
+    /// `REPLY v0 alice/1 LIE`: a reply to the named request, with an arbitrary result.
     case reply(View, RequestName, result: String)
-    /// `VIEW-CHANGE v1`: by default has the replica's true C and an empty P.
+    /// `VIEW-CHANGE v1`: by default has the replica's true checkpoint proof C and an empty prepared
+    /// set P.
     ///
-    /// `stable n10 bogus` claims a different C. `prepared n1 v0 A` adds a prepared certificate
-    /// signed only with the forger's key or, with MACs, a claim in P and Q.
+    /// The option `stable n10 bogus` forges C. The option `prepared n1 v0 A` adds a prepared
+    /// certificate signed only with the forger's key. With MACs, it instead lists the batch as
+    /// prepared and pre-prepared.
     case viewChange(View, stable: ClaimedCheckpoint? = nil, prepared: [ClaimedProof])
     /// `NEW-VIEW v1 from R1 R2 R3`: V holds the VIEW-CHANGEs that the forger has from the listed
     /// replicas, and is empty if none are listed.
     ///
     /// The `empty` option leaves O empty.
     case newView(View, from: [ReplicaID], emptyO: Bool)
-    /// `STATUS v0`
+    /// `STATUS v0`: a retransmission request that claims the given view.
     case status(View)
-    /// `FETCH n1 A`
+    /// `FETCH n1 A`: a request for the batch with the given sequence number and digest.
     case fetch(SequenceNumber, DigestName)
-    /// `DATA n1 A`: carries an empty batch instead of the requested one.
+    /// `DATA n1 A`: an answer to a FETCH that carries an empty batch instead of the requested
+    /// batch.
     case data(SequenceNumber, DigestName)
     /// `DATA state n5`: answers the recipient's state request with a bogus state.
     case dataState(SequenceNumber)
-    /// `EPOCH 1 R0 R1 R2 R4 from R0 R1 R2`: announces the members of an epoch, and claims that the
-    /// `from` replicas signed the preceding state.
+    /// `EPOCH 1 R0 R1 R2 R4 from R0 R1 R2`: announces a reconfiguration to the listed members, with
+    /// a proof that claims signatures from the `from` replicas.
     ///
-    /// Faulty signers use the keys that they still hold. The other signatures are made with the
-    /// forger's key.
+    /// Faulty replicas among those signers use the keys that they still hold. The other signatures
+    /// are made with the forger's key.
     case epoch(Int, members: [ReplicaID], from: [ReplicaID])
     /// `DECIDED n1 A`: claims that the replica has executed this batch.
     case decided(SequenceNumber, DigestName)
@@ -242,7 +248,8 @@ public struct Forgery: Hashable, Sendable {
     public let sequence: SequenceNumber
     /// The claimed state digest.
     ///
-    /// `bogus` names the state that `misbehave R3 bogus-state` sends.
+    /// The name `bogus` stands for the digest of the fake state that a replica with the fault
+    /// `bogus-state` sends.
     public let digest: DigestName
     /// `from R0 R1 R2`: the claimed senders of the proof's CHECKPOINTs; empty means all replicas.
     public let signers: [ReplicaID]
