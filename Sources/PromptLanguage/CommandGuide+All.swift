@@ -13,7 +13,8 @@ extension CommandGuide {
     ("Teaching", teaching), ("Program", program),
   ]
 
-  /// Maps a noun, or a verb that several phrasings share, to the command whose help it selects.
+  /// Maps extra words that may follow `help`, such as `link` or `undo`, to the command whose help
+  /// is shown.
   static let subjects: [String: String] = [
     "condition": "expect", "conditions": "expect", "link": "delay", "links": "delay",
     "settings": "world", "set": "world", "put": "request", "get": "request", "append": "request",

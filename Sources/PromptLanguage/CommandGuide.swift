@@ -6,12 +6,14 @@ package struct CommandGuide: Sendable {
   /// The command's syntax, one line for each form.
   package let syntax: [String]
   private let ownSummary: String?
-  /// The template for the examples, in the notation of ``Phrasing``.
+  /// The example commands, separated by `;`, with variables such as `$replica` that are filled in
+  /// from the current cluster.
   private let exampleTemplate: String
 
-  /// Creates a guide from syntax forms and examples, each separated by `;`.
+  /// Creates a guide from a `;`-separated list of syntax forms and a `;`-separated list of
+  /// examples.
   ///
-  /// Without a `summary`, the command's completion text is used.
+  /// If `summary` is nil, the guide uses the description that tab completion shows for the command.
   init(_ syntax: String, _ examples: String, _ summary: String? = nil) {
     self.name = String(syntax.prefix { $0 != " " && $0 != ";" })
     self.syntax = syntax.split(separator: ";").map(String.init)
@@ -19,7 +21,8 @@ package struct CommandGuide: Sendable {
     self.exampleTemplate = examples
   }
 
-  /// The guide for a command, or for another word with its meaning: `slow` gives `delay`.
+  /// Looks up the guide for a command by its name or a synonym; for example, `slow` finds the guide
+  /// for `delay`.
   package init?(meaning word: String) {
     let key: String = word.lowercased().filter { !"-_ ".contains($0) }
     guard let guide = Self.byWord[key] else { return nil }
@@ -36,7 +39,7 @@ package struct CommandGuide: Sendable {
     return guides
   }()
 
-  /// The command or alias that is spelt most like a word, if any is near.
+  /// Returns the command or alias whose spelling is closest to `word`; nil if none is close.
   package static func nearestVerb(to word: String) -> String? {
     nearestWord(to: word, among: all.map(\.name).filter { $0.count > 2 })
       ?? nearestWord(to: word, among: Phrasing.all.flatMap(\.verbs).filter { $0.count > 3 })
@@ -55,7 +58,8 @@ package struct CommandGuide: Sendable {
     }
   }
 
-  /// The summary, the syntax, what its placeholders mean, and the examples.
+  /// Returns the lines of the command's help: its summary, its syntax, the meaning of each
+  /// placeholder, and examples.
   package func lines(in context: PromptContext) -> [String] {
     let words: [Substring] = syntax.flatMap { $0.split { !$0.isLetter } }
     let notation: [String] = Self.notation.filter { words.contains($0.key[...]) }

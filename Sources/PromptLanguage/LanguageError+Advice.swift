@@ -2,16 +2,17 @@ package import Language
 internal import PBFT
 internal import Simulation
 
-/// Suggestions for an invalid line that uses a prompt alias or needs a larger cluster.
+/// Suggestions added to a parse error when the line uses informal wording that only the prompt
+/// accepts, or names a node that the cluster does not have.
 extension LanguageError {
   package static let advice: ScenarioParser.Advice = { $0.suggestingCanonical(for: $1, in: $2) }
 
-  /// Returns this error for a line of a scenario file, suggesting the canonical command if the
-  /// prompt could interpret the line.
+  /// Returns this error with a suggested correction, if the scenario line `text` is an informal
+  /// wording that the interactive prompt would understand.
   func suggestingCanonical(for text: String, in configuration: Configuration) -> LanguageError {
     let context: PromptContext = PromptContext(configuration)
-    // A line that is already a valid prompt command is only misplaced, so there is no spelling to
-    // suggest.
+    // If the line is a valid prompt command, it is spelt correctly and is just not allowed at this
+    // point in a file, so suggest nothing.
     guard let interpreter = PromptInterpreter(text, in: context),
       (try? PromptCommand(parsing: text, in: context.vocabulary)) == nil
     else { return self }

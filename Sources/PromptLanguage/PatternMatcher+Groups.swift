@@ -21,7 +21,8 @@ extension PatternMatcher {
       // A comma or "and" separates two pairs, as in `R0 R1, R2 R3`.
       breaks = [false, true, false]
     } else if commas.count(where: { !$0 }) <= 1 && (commas.contains(true) || gaps.isEmpty) {
-      // Commas join the members of a group, as in `R0,R1 R2,R3`; there may be only one group.
+      // Commas join the members of a group, and a space starts the second group, as in `R0,R1
+      // R2,R3`. The second group is optional.
       breaks = commas.map { !$0 }
     } else {
       return nil
@@ -36,7 +37,8 @@ extension PatternMatcher {
     return groups.map { $0.joined(separator: " ") }.joined(separator: " | ")
   }
 
-  /// The names up to the end of the line, and the punctuation between each and the next.
+  /// Returns the node names from `start` to the end of the line, and the separators between each
+  /// pair of adjacent names.
   private func list(from start: Int) -> (names: [String], gaps: [Set<String>])? {
     var names: [String] = []
     var gaps: [Set<String>] = []

@@ -1,12 +1,13 @@
 internal import Language
 
-/// Matches the terms of one line against patterns.
+/// Matches the words and symbols of an informally typed command against the patterns of a
+/// ``Phrasing``.
 struct PatternMatcher {
-  /// The values that a pattern element matched, and the position of the next term.
+  /// The values that a pattern element matched, and the index in `terms` just after the match.
   typealias Match = (values: [String], end: Int)
 
-  /// Memoises each phrase's matches by position, so that matching a list does not take exponential
-  /// time.
+  /// Caches the matches of each named sub-pattern at each position, so that matching a list does
+  /// not take exponential time.
   private final class Cache {
     var matches: [Int: [String: [Match]]] = [:]
   }
@@ -14,7 +15,7 @@ struct PatternMatcher {
   let line: String
   let terms: [Term]
   let context: PromptContext
-  /// Filler words that the matcher may skip, like punctuation.
+  /// Filler words, such as `the` and `please`, that the matcher may skip.
   let ignored: Set<String>
   private let cache: Cache = Cache()
 
@@ -22,7 +23,8 @@ struct PatternMatcher {
     (self.line, self.terms, self.context, self.ignored) = (line, terms, context, ignored)
   }
 
-  /// The meaning of the first form that matches the whole line, with the values of its slots.
+  /// Finds the first of the phrasing's patterns that matches the whole line, and returns its
+  /// meaning and the values of its placeholders.
   func firstMatch(of phrasing: Phrasing) -> (meaning: Meaning, slots: [[String]])? {
     let remainders: [PatternMatcher] = removingVerb(of: phrasing)
     for form in phrasing.forms where !remainders.isEmpty {
@@ -38,8 +40,8 @@ struct PatternMatcher {
     return nil
   }
 
-  /// Returns one matcher for each occurrence of a phrasing's verb, over the line with that
-  /// occurrence removed.
+  /// Finds each place where one of the phrasing's verbs occurs in the line, and returns a matcher
+  /// for the line without that verb.
   private func removingVerb(of phrasing: Phrasing) -> [PatternMatcher] {
     func matcher(_ terms: [Term]) -> PatternMatcher {
       PatternMatcher(line: line, terms: terms, context: context, ignored: phrasing.ignored)
@@ -61,8 +63,9 @@ struct PatternMatcher {
   /// The maximum number of verb occurrences to try in one line.
   private static let maxVerbOccurrences: Int = 4
 
-  /// Returns the position after the consecutive terms from `start` that together spell `word`; nil
-  /// if they do not.
+  /// Matches `word` at `start`, and returns the index after the match, or nil if there is none.
+  ///
+  /// The word may be split over several terms, so `view change` matches `viewchange`.
   private func end(of word: String, at start: Int) -> Int? {
     guard word.utf8.first == terms[start].text.utf8.first else { return nil }
     var rest: Substring.UTF8View = word[...].utf8
@@ -93,7 +96,10 @@ struct PatternMatcher {
     return states
   }
 
-  /// The matches of a word, a slot or a phrase; at most one ends at each position.
+  /// Returns the ways in which `choice`, a literal word or a placeholder such as `REPLICA`, matches
+  /// at `start`.
+  ///
+  /// No two of the matches end at the same position.
   func matches(of choice: String, at start: Int) -> [Match] {
     guard Form.isSlot(choice) else {
       return skipping(from: start) { end(of: choice, at: $0).map { ([""], $0) } }
@@ -121,7 +127,8 @@ struct PatternMatcher {
     return found
   }
 
-  /// The first match at this position or after terms that may be skipped.
+  /// Returns the first match at or after `start`, skipping only punctuation and filler words; empty
+  /// if there is none.
   private func skipping(from start: Int, _ match: (Int) -> Match?) -> [Match] {
     for index in start..<terms.count {
       if let found = match(index) { return [found] }

@@ -1,16 +1,19 @@
 internal import Language
 internal import PBFT
 
-/// A placeholder in a pattern that is matched by code, because no table can list its values.
+/// A placeholder in a command pattern, such as `NUMBER`, whose possible values cannot be listed in
+/// advance and are recognised by code.
 enum PatternSlot: String {
   case number = "NUMBER"
   /// A number with or without a decimal point.
   case decimal = "DECIMAL"
   /// A number that is small enough to be a replica's index.
   case index = "INDEX"
-  /// A number without a unit that is too large to be a delay in seconds, and so means milliseconds.
+  /// A number of at least 20 without a unit.
+  ///
+  /// It is read as milliseconds, because so many seconds would be an unlikely delay.
   case milliseconds = "MILLISECONDS"
-  /// A count; a line that ends in this slot is repeated that often.
+  /// A repeat count, which makes the resulting command run that many times.
   case repeats = "REPEATS"
   case clientName = "CLIENTNAME"
   /// A replica that is currently crashed.
@@ -21,13 +24,15 @@ enum PatternSlot: String {
   case text = "TEXT"
   /// One token in quotation marks.
   case quotation = "QUOTED"
-  /// One token that can only be a key of the store, and not the name of a setting or command.
+  /// A key of the key-value store, excluding words that could be the name of a setting or command.
   case key = "KEY"
   /// The rest of the line, as it was typed.
   case rest = "REST"
-  /// The rest of the line in quotation marks.
+  /// The rest of the line, to which quotation marks are added.
   case sentence = "SENTENCE"
-  /// One token as a file name: in quotation marks, and with `.pbft` if it has no extension.
+  /// A file name.
+  ///
+  /// Quotation marks are added, and so is `.pbft` if the name is unquoted and has no extension.
   case file = "FILE"
   /// The rest of the line as the groups of a partition.
   case groups = "GROUPS"
@@ -84,9 +89,10 @@ extension PatternMatcher {
     "all", "view", "primary", "leader", "replica", "node", "server",
   ]
 
-  /// Returns whether a word can be taken as a store key.
+  /// Returns whether a word can be taken as a key of the key-value store.
   ///
-  /// Words that resemble settings are excluded, so that `set thme light` does not become a request.
+  /// Words that resemble settings are excluded, so that the typo `set thme light` does not write to
+  /// a key named `thme`.
   private static func isKey(_ word: String) -> Bool {
     guard word.first?.isLetter == true,
       word.allSatisfy({ $0.isLetter || $0.isNumber || $0 == "_" }),

@@ -1,28 +1,31 @@
 internal import Language
 
-/// Informal ways to type a command at the prompt, and the canonical lines that they expand to.
+/// A set of informal ways to type a command at the prompt, each given as a pattern and a template
+/// for the canonical command.
 ///
-/// A pattern is a sequence of elements. `a|b` is a choice and `[a]` is optional. A word in lower
-/// case matches itself however it is hyphenated or spaced. A word in capitals is a slot: one of the
-/// ``Phrase``s, or a ``PatternSlot``.
+/// In a pattern, `a|b` is a choice and `[a]` is optional. A lower-case word matches itself, however
+/// it is hyphenated or spaced. A word in capitals is a placeholder, called a slot, which ``Phrase``
+/// or ``PatternSlot`` defines.
 ///
-/// In a template, `$1` is the first slot, `$primary` is a variable of the ``PromptContext``, and
-/// `;` separates lines. A line is repeated for each value of a slot or variable that has several.
+/// In a template, `$1` is the value of the first slot, `$primary` is a variable of the
+/// ``PromptContext``, and `;` separates commands. If a slot or variable has several values, the
+/// command is repeated for each value.
 struct Phrasing: Sendable {
-  /// The ``CommandGuide`` that help and errors show for these verbs.
+  /// The name of the command whose help is shown for this phrasing's verbs.
   let topic: String
-  /// The verbs that select this phrasing, with hyphens removed; empty if the patterns cover the
-  /// whole line.
+  /// The verbs, without hyphens, of which the line must contain one; empty if the line needs no
+  /// verb.
   let verbs: [String]
   let verbsByInitial: [UInt8?: [String]]
-  /// Whether the verb must come first and no word may be skipped, because the line can contain free
-  /// text.
+  /// Whether the verb must start the line and no filler words are skipped.
+  ///
+  /// Commands that can contain free text need this.
   let isExact: Bool
-  /// Words that may be skipped.
+  /// Filler words, such as `the` and `please`, that are skipped during matching.
   let ignored: Set<String>
   let forms: [Form]
 
-  /// Every phrasing, in order of priority: the first matching form is used.
+  /// All phrasings in order of priority; the first one that matches a line interprets it.
   static let all: [Phrasing] = program + settings + requests + replicas + links + time + display
 
   private static let fillers: [String] = [
@@ -66,20 +69,23 @@ enum Meaning: Sendable, ExpressibleByStringLiteral {
   case lines(String)
   /// Starts a new cluster that differs from the current one only in these settings.
   case settings(String)
-  /// Runs nothing, but shows a problem (the first value) and the commands that a template (the
-  /// second) suggests.
+  /// Runs nothing and shows an error.
+  ///
+  /// The first value is the error message, and the second is a template for the commands to
+  /// suggest.
   case unclear(String, String)
 
   init(stringLiteral template: String) { self = .lines(template) }
 }
 
-/// A pattern and its meaning.
+/// One pattern of an informal command, together with what a matching line means.
 struct Form: Sendable {
   struct Element: Sendable {
     let choices: [String]
     let isOptional: Bool
 
-    /// Whether the element contains a slot, whose value a template can refer to.
+    /// Whether the element contains a placeholder, whose value a template can refer to as `$1`,
+    /// `$2` and so on.
     var isCaptured: Bool { choices.contains(where: Form.isSlot) }
   }
 
@@ -101,8 +107,10 @@ struct Form: Sendable {
     choice.utf8.first.map { $0 >= UInt8(ascii: "A") && $0 <= UInt8(ascii: "Z") } == true
   }
 
-  /// Removes a word's hyphens, as splitting a line into terms does; symbols such as `->` are
-  /// unchanged.
+  /// Removes the hyphens from a pattern's word, because they are also removed from the user's
+  /// input.
+  ///
+  /// Symbols such as `->` are unchanged.
   static func spelling(_ word: String) -> String {
     word.first?.isLetter == true ? word.filter { $0 != "-" } : word
   }

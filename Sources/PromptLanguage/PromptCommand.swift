@@ -1,7 +1,7 @@
 package import Language
 internal import Simulation
 
-/// Any line that the prompt accepts in its canonical form.
+/// A parsed command of any kind that the interactive prompt accepts.
 package enum PromptCommand: Hashable, Sendable {
   case statement(Scenario.Statement)
   case query(Query)
@@ -11,7 +11,7 @@ package enum PromptCommand: Hashable, Sendable {
   case screen(ScreenCommand)
   case search(SearchCommand)
 
-  /// Reads a line by the strict grammar.
+  /// Parses a line in the canonical syntax, without accepting aliases or informal wordings.
   package init(parsing text: String, in vocabulary: Vocabulary) throws(LanguageError) {
     if Query.isQuestion(text) {
       self = .query(try Query(parsing: text, in: vocabulary))
@@ -31,7 +31,8 @@ package enum PromptCommand: Hashable, Sendable {
   /// The canonical text, which parses back to the same command.
   package var text: String {
     switch self {
-    // The statement itself prints the tab's older name, `beside`, which saved sessions use.
+    // `statement.text` would print `show beside`, because saved sessions use that older name for
+    // the Compare tab.
     case .statement(.lesson(.show(.compare))): "show compare"
     case .statement(let statement): statement.text
     case .query(let query): query.text

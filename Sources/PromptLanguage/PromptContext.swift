@@ -2,20 +2,21 @@ internal import Language
 internal import PBFT
 package import Simulation
 
-/// What words such as `primary` and `undo` refer to when a line is typed.
+/// The current state needed to interpret a typed line, such as which replica `primary` means and
+/// how far `undo` goes back.
 package struct PromptContext: Sendable {
   let vocabulary: Vocabulary
   private let configuration: Configuration
   /// The running simulation; nil for a line of a file, which is parsed before anything has run.
   private let world: World?
-  /// The replica that examples are about, if the line names one.
+  /// The replica that the user's line names, if any, which is then used in example commands.
   var subject: String?
   /// How many steps `undo` goes back.
   package var undoSteps: Int = 1
   /// How many steps `redo` goes forward.
   package var redoSteps: Int = 1
 
-  /// The tab that is shown, as `show` names it.
+  /// The name of the current tab, as written in the `show` command.
   package var tab: String = "cluster"
 
   package init(_ world: World) { self.init(world.configuration, world) }
@@ -26,8 +27,10 @@ package struct PromptContext: Sendable {
     self.world = world
   }
 
-  /// Expands a template into lines, omitting any line with a variable that has no value in the
-  /// current cluster.
+  /// Expands a template into command lines by substituting `$1`, `$2`, … from `slots`, and
+  /// variables such as `$primary`.
+  ///
+  /// A line is omitted if one of its variables has no value in the current cluster.
   func expand(_ template: String, _ slots: [[String]] = []) -> [String] {
     template.split(separator: ";").flatMap { pattern -> [String] in
       let parts: [Substring] = pattern.split(separator: "$", omittingEmptySubsequences: false)
@@ -54,8 +57,8 @@ package struct PromptContext: Sendable {
     case "client": vocabulary.clients.prefix(1).map(\.description)
     case "next": (world?.inFlight ?? []).prefix(1).map { "#\($0.id)" }
     case "epoch": ["\(world?.members.epoch ?? 0)"]
-    // Without spare replicas, use any replica: the command then fails with an error that names the
-    // `spare` setting.
+    // If the cluster has no standby replicas to add, name any replica. The command then fails with
+    // an error that points the user to the `spare` setting.
     case "spare" where !vocabulary.hasAdministrator: [exampleReplica]
     case "spare": names(vocabulary.replicas.filter { !members.contains($0) }.prefix(1))
     case "undo": ["\(undoSteps)"]
@@ -73,14 +76,16 @@ package struct PromptContext: Sendable {
     }
   }
 
-  /// The `world` line that changes these settings and keeps the others.
+  /// Returns a `world` command that applies `changes`, such as `n=7`, and keeps the cluster's other
+  /// settings.
   func worldLine(changing changes: String) -> String {
     func name(_ setting: Substring) -> String {
       let name: String = setting.prefix { $0 != "=" }.lowercased()
       return name == "f" ? "n" : name
     }
     let changed: [String] = changes.split(separator: " ").map(name)
-    // Each protocol has its own sizes and settings.
+    // Keep no settings if the protocol changes, because each protocol has its own cluster sizes and
+    // settings.
     let kept: [String] = configuration.changedSettings.filter {
       !changed.contains("protocol") && !changed.contains(name($0[...]))
     }
@@ -96,7 +101,8 @@ package struct PromptContext: Sendable {
     return running.filter { $0 != primary }
   }
 
-  /// The fewest correct backups whose timeouts make the others change view too.
+  /// A smallest set of correct backups that must time out for all other replicas to join the view
+  /// change.
   private var viewChangeInitiators: [ReplicaID] {
     guard let world else { return [] }
     let count: Int =

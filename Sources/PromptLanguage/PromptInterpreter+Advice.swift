@@ -4,20 +4,23 @@ internal import Simulation
 
 /// Suggestions of valid commands to add to a prompt error.
 extension PromptInterpreter {
-  /// Returns the error of a recognised line, with suggestions, positioned where the strict parser
-  /// failed.
+  /// Adds suggested commands to `problem`, the error for a line whose informal wording was
+  /// recognised.
+  ///
+  /// The result takes its line and column from `strictError`, which the strict parser threw.
   func addingSuggestions(to problem: LanguageError, at rejection: LanguageError) -> LanguageError {
     var error: LanguageError = problem
     (error.line, error.column) = (rejection.line, rejection.column)
-    // The nearest word may be for a part of the rewritten line that the user never typed.
+    // Drop the spelling suggestion, because it may refer to a word that the interpreter generated
+    // and the user never typed.
     if problem.problem != rejection.problem { error.nearest = nil }
     error.suggestions = error.suggestions.compactMap(validated)
     if error.suggestions.isEmpty { error.suggestions = correction(rejection) ?? examples(guide) }
     return error
   }
 
-  /// Returns the strict parser's error with a corrected line, or else with examples of the likely
-  /// command.
+  /// Adds suggestions to the strict parser's error: a corrected line if one is found, or otherwise
+  /// examples of the command that the user probably meant.
   func addingSuggestions(to rejection: LanguageError) -> LanguageError {
     var error: LanguageError = rejection.namingSetting(in: line, context)
     guard error.suggestions.isEmpty else { return error }
@@ -87,15 +90,16 @@ extension PromptInterpreter {
     let scalars: String.UnicodeScalarView = line.unicodeScalars
     let prefix: String = String(scalars.prefix(token.column - 1))
     let rest: Substring.UnicodeScalarView = scalars.dropFirst(token.column - 1)
-    // The nearest word replaces one token or, as for `1,5s`, everything up to the next space.
+    // Try replacing just the token with the suggested word, and then everything up to the next
+    // space, since `1,5s` is several tokens.
     return [rest.dropFirst(token.text.unicodeScalars.count), rest.drop { $0 != " " }].lazy
       .compactMap { validated(prefix + nearest + String($0)) }.first.map { [$0] }
   }
 
-  /// The guide for the first verb in the line.
+  /// The help entry for the first word in the line that is a command name or alias.
   private var guide: CommandGuide? { terms.indices.lazy.compactMap(guide(at:)).first }
 
-  /// The guide for the longest verb that begins at a term.
+  /// Returns the help entry for the longest command name or alias that begins at `terms[start]`.
   private func guide(at start: Int) -> CommandGuide? {
     guard terms[start].startsToken else { return nil }
     for end in (start..<min(start + 3, terms.count)).reversed() {
@@ -107,7 +111,8 @@ extension PromptInterpreter {
     return nil
   }
 
-  /// Examples of a command, about the replica that the line names.
+  /// Returns up to two examples of a command, using the replica that the user's line mentions, if
+  /// any.
   func examples(_ guide: CommandGuide?) -> [String] {
     var context: PromptContext = context
     let replicas: [String] = context.vocabulary.replicas.map(\.description)

@@ -1,10 +1,10 @@
 package import Language
 package import Simulation
 
-/// Finds the canonical commands for a typed line that the strict grammar does not accept.
+/// Translates an informally typed line, such as `kill the primary`, into canonical commands.
 ///
-/// It only proposes lines. Each is then parsed by the strict grammar, so nothing can be done
-/// through an alias that could not be typed in full.
+/// Every translation is parsed by the strict grammar, so an informal line can do nothing that a
+/// canonical command cannot.
 struct PromptInterpreter {
   enum Outcome {
     case commands([PromptCommand])
@@ -29,7 +29,8 @@ struct PromptInterpreter {
     if let command = try? PromptCommand(parsing: line, in: context.vocabulary) {
       return .commands([command])
     }
-    // Plain-text mode evaluates a bare condition, so `R0 crashed` must never crash R0.
+    // Treat a bare condition as `expect`, as the line-based `--plain` mode does. Otherwise `R0
+    // crashed` could be taken as a command to crash R0.
     if let condition = try? Condition(parsing: line, in: context.vocabulary) {
       return .commands([.statement(.expect(condition))])
     }
@@ -60,7 +61,7 @@ struct PromptInterpreter {
     return .commands(commands)
   }
 
-  /// The maximum number of words to respell in one line.
+  /// The maximum number of informal arguments to rewrite in one line.
   private static let maxRepairs: Int = 12
 
   /// Parses a line, rewriting each name or time that the parser rejects, such as `primary` in
@@ -80,7 +81,9 @@ struct PromptInterpreter {
     return try PromptCommand(parsing: line, in: context.vocabulary)
   }
 
-  /// The line with the phrase at a column in its canonical spelling, if the parser then gets further.
+  /// Rewrites the informal argument at `column` in canonical form, such as `R0` for `primary`.
+  ///
+  /// Returns nil unless the parser gets further with the rewritten line.
   private func respelling(_ line: String, at column: Int) -> String? {
     guard let terms = Term.all(in: line),
       let start = terms.firstIndex(where: { $0.token.column == column })
@@ -113,7 +116,8 @@ extension PromptCommand {
     _ line: String, rejectedWith error: LanguageError, in context: PromptContext
   ) throws(LanguageError) -> [PromptCommand] {
     guard let interpreter = PromptInterpreter(line, in: context) else {
-      // The usual reason is a quotation mark that is not closed.
+      // The line could not be split into tokens, usually because of an unclosed quotation mark.
+      // Close it in order to find suggestions.
       throw PromptInterpreter(line + "\"", in: context)?.addingSuggestions(to: error, at: error)
         ?? error
     }
@@ -126,7 +130,9 @@ extension PromptCommand {
 }
 
 extension Scenario.Statement {
-  /// Reads one statement as the prompt would, with aliases; `primary` is the primary of `world`.
+  /// Parses one statement, also accepting the prompt's informal wordings.
+  ///
+  /// Words such as `primary` are resolved against the current state of `world`.
   package init(typed text: String, in world: World) throws(LanguageError) {
     do throws(LanguageError) {
       try self.init(parsing: text, in: Vocabulary(world.configuration))

@@ -9,7 +9,7 @@ package enum ScreenCommand: Hashable, Sendable {
     case ascii, mouse, motion, details
   }
 
-  /// A command of one word.
+  /// A command that takes no arguments.
   package enum Word: String, Sendable, CaseIterable {
     case play, pause, replay, faster, slower, zoom, redraw, picture
     case faults, invariants, legend, tour, demos, exercises, quit

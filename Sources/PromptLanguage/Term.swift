@@ -1,9 +1,10 @@
 internal import Language
 
-/// The smallest piece of a typed line: a run of letters, a number or one sign.
+/// The smallest unit of a typed line for pattern matching: a run of letters, a number or one
+/// punctuation mark.
 ///
-/// `Replica_0` is the terms `replica` and `0`, and `500ms` is `500` and `ms`, so spelling with
-/// spaces, hyphens or underscores makes no difference to a pattern.
+/// `Replica_0` splits into `replica` and `0`, and `500ms` into `500` and `ms`. A pattern therefore
+/// matches whether the user writes spaces, hyphens or underscores.
 struct Term {
   /// The term in lower case; empty for a quoted string, which never matches a word.
   let text: String
@@ -35,7 +36,8 @@ struct Term {
       }
     }
     guard terms.count <= maxTerms else { return nil }
-    // The comma in `1,5s` is part of a number: skipping it would give a replica and a time.
+    // The comma in `1,5s` is a decimal comma. If it were skipped as punctuation, the text would be
+    // misread as replica 1 and 5 seconds.
     for index in terms.indices.dropLast() where terms[index].text == "," {
       let next: Term = terms[index + 1]
       let isAdjacent: Bool = next.token.column == terms[index].token.column + 1
@@ -57,7 +59,8 @@ struct Term {
         ? rest.prefix(while: \.isLetter)
         : isNumeric(first) ? rest.prefix(while: isNumeric) : rest.prefix(1)
       rest = rest[piece.endIndex...]
-      // After a number a hyphen is a link, as in `R0-R1`, and at the start it is a minus.
+      // Drop a hyphen or underscore only after a letter. A hyphen after a number denotes a link, as
+      // in `R0-R1`, and a leading hyphen is a minus sign.
       let joinsWords: Bool = "-_".contains(first) && pieces.last?.first?.isLetter == true
       if !joinsWords { pieces.append(String(piece)) }
     }

@@ -2,7 +2,8 @@ package import PBFT
 package import Simulation
 
 extension Parser {
-  /// Parses a Byzantine behaviour and its target, as in `withhold COMMIT to R1,R2 n 1..3 v 0..2`.
+  /// Parses a Byzantine behaviour and the recipients, sequence numbers and views that it applies
+  /// to, as in `withhold COMMIT to R1,R2 n 1..3 v 0..2`.
   mutating func faultSpecification() throws(LanguageError) -> FaultSpecification {
     let words = FaultKind.allCases.map(\.keyword)
     let expected = "a Byzantine behaviour: \(words.prefix(3).joined(separator: ", ")), …"
@@ -64,7 +65,8 @@ extension Parser {
       views: views)
   }
 
-  /// Parses a range of views such as `0..2`, or a single view of a later epoch such as `1.0`.
+  /// Parses a range of views such as `0..2`, or a single view with its epoch, such as `1.0` for
+  /// view 0 of epoch 1.
   private mutating func viewRange() throws(LanguageError) -> ClosedRange<View> {
     if let view = next.flatMap({ Self.viewOfEpoch($0.text) }) {
       skip()

@@ -58,8 +58,11 @@ extension Parser {
     }
   }
 
-  /// Parses the generic fields of a forged message, as in `v1 n1 of v9 alice/1 bob/1`; only the
-  /// first view is required.
+  /// Parses the fields of a forged message that has no syntax of its own, as in `v1 n1 of v9
+  /// alice/1 bob/1`.
+  ///
+  /// The fields are a view and then, optionally, a sequence number, the view that the entries come
+  /// from, and digests.
   private mutating func genericContent(_ kind: Message.Kind) throws(LanguageError)
     -> Forgery.Content
   {
@@ -76,7 +79,10 @@ extension Parser {
     return .told(kind, Forgery.CrashTolerantFields(view, sequence, of: origin, digests))
   }
 
-  /// Parses a forged EPOCH's number, members and signers, as in `1 R0 R1 R2 R4 from R0 R1 R2`.
+  /// Parses a forged EPOCH message, which announces a new membership.
+  ///
+  /// Its fields are the epoch number, the members and the signers, as in `1 R0 R1 R2 R4 from R0 R1
+  /// R2`.
   private mutating func epoch() throws(LanguageError) -> Forgery.Content {
     let number = try number(as: "an epoch number", "an epoch number, such as 1")
     var (members, signers) = ([ReplicaID](), [ReplicaID]())

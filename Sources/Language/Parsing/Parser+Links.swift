@@ -1,7 +1,8 @@
 internal import PBFT
 internal import Simulation
 
-/// Parsing of links, traffic and single messages, which share the pattern `KIND link [v0] [n1..3]`.
+/// Parsing of patterns that select messages by type, sender, recipient, view and sequence number,
+/// such as `COMMIT R1>R2 v0 n1..3`.
 extension Parser {
   /// Parses a link pattern with optional message filters, such as `R1>R2` or `COMMIT *>R2 v0
   /// n1..3`.
@@ -41,7 +42,9 @@ extension Parser {
       toTwin: toTwin)
   }
 
-  /// Parses one end of a link: `*`, `R2`, `alice`, or `R2'` for a replica's second instance.
+  /// Parses one end of a link, such as `*`, `R2` or `alice`.
+  ///
+  /// `R2'` names the second copy (the twin) of a replica that runs twice.
   private mutating func linkEnd() throws(LanguageError) -> (Principal?, isTwin: Bool) {
     if consume(sign: "*") { return (nil, false) }
     if let token = next, token.kind == .word, token.text.hasSuffix("'"),
@@ -129,8 +132,10 @@ extension Parser {
     return .described(try link(kind, compactFiltersOnly: compactFiltersOnly))
   }
 
-  /// Parses the target of an action: one in-flight message, or all matches of a pattern such as
-  /// `each COMMIT *>R2 v0`.
+  /// Parses the argument of `deliver`, `drop`, `hold` or `release`.
+  ///
+  /// The argument selects one message in flight, or every match of a pattern such as `each COMMIT
+  /// *>R2 v0`.
   mutating func messageCommand(_ action: CopyAction) throws(LanguageError) -> Command {
     guard consume("each") else { return try ifAny(action.command(on: try messageReference())) }
     let expected: String = "a message type such as NEW-VIEW, optionally followed by a link"
@@ -175,8 +180,10 @@ extension Parser {
     return .lose(traffic, percent: isAtEnd ? 100 : try percent())
   }
 
-  /// Parses the arguments of `duplicate`: one message, such as `#31` or `COMMIT R1>R2`, or a
-  /// pattern with a percentage of its future messages.
+  /// Parses the arguments of `duplicate`.
+  ///
+  /// `#31` or `COMMIT R1>R2` duplicates one message. `R1>R2 20%` duplicates that share of all
+  /// future messages on the link.
   mutating func duplication() throws(LanguageError) -> Command {
     if nextIsPercentage {
       let percent = try percent()

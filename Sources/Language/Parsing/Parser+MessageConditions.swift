@@ -1,7 +1,8 @@
 internal import PBFT
 internal import Simulation
 
-/// Conditions on what was sent, what messages contain, and what is on a disk.
+/// Parsing of conditions about sent messages, the contents of view-change messages, and the state
+/// on a replica's disk.
 extension Parser {
   /// Parses `=`, `<=` or `>=`; nil if none is next.
   mutating func relation() throws(LanguageError) -> Relation? {
@@ -15,7 +16,7 @@ extension Parser {
 
   /// Parses the arguments of `sent`, such as `VIEW-CHANGE v2` or `PREPARE R1>R2 <= 9`.
   ///
-  /// The default count is at least one.
+  /// Without a comparison, the condition means that at least one such message was sent.
   mutating func sentCondition(_ sender: Principal?) throws(LanguageError) -> Condition {
     let expected = "a message type, such as COMMIT"
     var kind: Message.Kind?
@@ -48,8 +49,9 @@ extension Parser {
     nextIs(sign: "*") || second?.text == "<>" || (second?.text == ">" && third?.text != "=")
   }
 
-  /// Parses a condition on the view-change set C, P, V or O, whose argument is an entry such as `2
-  /// A` or `R3`, or `empty`.
+  /// Parses a condition on the set C or P of a VIEW-CHANGE, or V or O of a NEW-VIEW.
+  ///
+  /// The argument is an entry, such as `2 A` or `R3`, or the word `empty`.
   mutating func contents(
     of set: ViewChangeSet, _ replica: ReplicaID?
   ) throws(LanguageError) -> Condition {

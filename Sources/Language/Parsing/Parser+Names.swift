@@ -25,7 +25,7 @@ extension Parser {
 
   /// Parses the name of a replica or client.
   ///
-  /// An error does not suggest any node in `listedNodes`.
+  /// If the name is misspelt, the nodes in `listedNodes` are not offered as corrections.
   mutating func principal(after listedNodes: Set<Principal> = []) throws(LanguageError) -> Principal
   {
     let expected = "a replica or client: \(vocabulary.replicaList), \(vocabulary.clientList)"
@@ -166,13 +166,13 @@ extension Parser {
     return Duration(microseconds: time)
   }
 
-  /// Parses a word or quoted string of at most `longest` UTF-8 bytes.
+  /// Parses a word or quoted string of at most `maxBytes` bytes of UTF-8.
   ///
   /// The result is in Unicode's composed form unless `skipsNormalisation` is set.
   mutating func text(_ expected: String, longest: Int) throws(LanguageError) -> String {
     guard let token = next, token.kind != .sign else { throw unexpected(expected) }
-    // Composition shrinks a string to a third at most, so a longer string can be rejected without
-    // composing it.
+    // Unicode composition leaves at least a third of the bytes, so a string over three times the
+    // limit can be rejected without composing it.
     let keepsOriginal = skipsNormalisation || token.text.utf8.count > 3 * longest
     let text = keepsOriginal ? token.text : composed(token.text)
     try check(text, longest: longest, at: token)

@@ -22,7 +22,8 @@ extension Parser {
     }
   }
 
-  /// Calls `read` with the replica and client names of the first of the protocols.
+  /// Calls `read` while the parser temporarily accepts the replica and client names of a cluster
+  /// that runs `protocols.first`.
   mutating func withVocabulary<Value>(
     of protocols: [ReplicationProtocol],
     _ read: (inout Parser) throws(LanguageError) -> Value

@@ -1,9 +1,10 @@
 internal import PBFT
 package import Simulation
 
-/// The keywords of the timeline commands, in the order in which help shows them.
+/// The keywords of the commands that navigate or annotate the recorded timeline, in the order in
+/// which help shows them.
 ///
-/// `step 12` is also a timeline command, whereas `step` alone is a simulation command.
+/// `step` is not listed, because it is a timeline command only when a count follows it.
 package let timeWords = ["back", "next", "goto", "name", "note", "break", "watch", "forget"]
 
 extension TimeCommand {

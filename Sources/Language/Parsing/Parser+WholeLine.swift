@@ -1,16 +1,19 @@
-/// Reads a whole line, in which arrows and full-width characters may stand for ASCII.
+/// Parsing of a whole line, with retries that convert Unicode arrows and full-width characters to
+/// ASCII.
 extension Parser {
   typealias Production<Value> = (inout Parser) throws(LanguageError) -> Value
 
-  /// How many words of one line may be converted to ASCII.
+  /// The maximum number of times that one line is reparsed with some of its words converted to
+  /// ASCII.
   private static let maxConversions: Int = 200
 
   private static let firstNonLatinLetter: Unicode.Scalar = "\u{370}"
 
-  /// Reads all tokens with `read`.
+  /// Parses the whole line with `read`.
   ///
-  /// A word is converted to ASCII only if the line does not parse with it, and the conversion moves
-  /// the error further on. So `put x 你好，世界` keeps its value, whatever else the line contains.
+  /// If parsing fails, words near the error are converted to ASCII and the line is parsed again. A
+  /// conversion is kept only if parsing then gets further, so valid non-ASCII text, such as the
+  /// value in `put x 你好，世界`, is never changed.
   func parseLine<Value>(_ read: Production<Value>) throws(LanguageError) -> Value {
     var parser: Parser = self
     var result: Result<Value, LanguageError> = attempt(read)
@@ -128,7 +131,7 @@ extension Parser {
 }
 
 extension Token {
-  /// The first scalar outside ASCII, if this is a word that has one.
+  /// The token's first non-ASCII scalar; nil if there is none or the token is not a word.
   fileprivate var firstNonASCII: Unicode.Scalar? {
     kind == .word ? text.unicodeScalars.first { !$0.isASCII } : nil
   }

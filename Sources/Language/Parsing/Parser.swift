@@ -45,10 +45,10 @@ package struct Parser {
 
   package mutating func skip() { index += 1 }
 
-  /// Whether the next token is this word of the language.
+  /// Returns whether the next token is the given keyword, ignoring case.
   func nextIs(_ word: String) -> Bool {
-    // Skip lowercasing a token that is too long to match: lowercasing can shrink three bytes to
-    // one.
+    // Avoid lowercasing a token that is too long to match. The factor 3 is needed because a
+    // three-byte character can have a one-byte lower case.
     guard let next, next.kind == .word, next.text.utf8.count <= 3 * word.utf8.count else {
       return false
     }
@@ -82,7 +82,10 @@ package struct Parser {
     return next
   }
 
-  /// Reads a word and converts it, or throws the error "`word` is not `noun`".
+  /// Consumes a word and converts it with `convert`.
+  ///
+  /// If the conversion fails, the error says that the word is not `noun`, as in `"x" is not a
+  /// view`.
   mutating func word<Value>(
     as noun: String, _ expected: String, among words: [String] = [], convert: (String) -> Value?
   ) throws(LanguageError) -> Value {
@@ -93,7 +96,9 @@ package struct Parser {
     return value
   }
 
-  /// Reads a natural number within a range, or throws the error "`word` is not `noun`".
+  /// Consumes a natural number within `range`.
+  ///
+  /// For any other word, the error says that the word is not `noun`, as in `"x" is not a step`.
   mutating func number(
     as noun: String, _ expected: String, in range: ClosedRange<Int> = 0...greatestNumber
   ) throws(LanguageError) -> Int {

@@ -5,7 +5,7 @@ package import Simulation
 package struct Vocabulary: Hashable, Sendable {
   package let replicaCount: Int
   package let clientCount: Int
-  /// Whether the last client is the administrator, who may change the members.
+  /// Whether the last client is the administrator, who may add and remove replicas.
   package let hasAdministrator: Bool
   /// The cluster's protocol, which determines the meaning of some words.
   package let `protocol`: ReplicationProtocol

@@ -28,7 +28,8 @@ extension WatchExpression.Value {
   /// The value as displayed, such as `3`, `view change`, `prepared` or `"a b"`.
   package var text: String {
     switch self {
-    // A ballot, or a view of a later epoch, is written as 1.2; other numbers are unchanged.
+    // Format the number as a view, so that a ballot or a view after a reconfiguration prints as
+    // `1.2`. Ordinary numbers print as usual.
     case .number(let number): View(number).name
     case .status(let status): status.rawValue
     case .milestone(let milestone): milestone?.name ?? "not proposed"
@@ -38,7 +39,7 @@ extension WatchExpression.Value {
 }
 
 extension NavigationTarget {
-  /// The target in command syntax, such as `view`, `at R2` or `change R1 view`.
+  /// The kind of event to jump to, in command syntax, such as `view`, `at R2` or `change R1 view`.
   package var text: String {
     if case .change(let watchExpression) = self {
       "\(keyword) \(watchExpression.text)"

@@ -164,7 +164,8 @@ extension TimeCommand {
     case .next(let target): "next \(target.text)"
     case .previous(let target): "back \(target.text)"
     case .goTo(nil, nil): "goto end"
-    // A branch name that looks like a time, such as `2s`, needs the unambiguous long form.
+    // If a branch's name looks like a time, such as `2s`, print `goto end of 2s`, because `goto 2s`
+    // would jump to that time.
     case .goTo(nil, let name?):
       TimeLiteral.microseconds(name) == nil ? "goto \(name)" : "goto end of \(name)"
     case .goToTime(let instant): "goto \(instant.text)"

@@ -24,8 +24,8 @@ extension FaultSpecification.Parameter {
 }
 
 extension FaultTarget {
-  /// The target in scenario syntax with a leading space, such as ` to R1,R2 n 1..3 v 0`; empty if
-  /// the fault is unrestricted.
+  /// The clauses that restrict the fault, with a leading space, such as ` to R1,R2 n 1..3 v 0`;
+  /// empty if the fault is unrestricted.
   package var text: String {
     var text = ""
     if let recipients {
@@ -35,7 +35,8 @@ extension FaultTarget {
       text += " n " + Self.range(numbers.lowerBound.number, numbers.upperBound.number)
     }
     if let views {
-      // A view of a later epoch cannot be written as a range, just as in a link filter.
+      // The range syntax covers only views of epoch 0, so for a later epoch print a single view,
+      // such as `1.2`.
       let (first, last): (View, View) = (views.lowerBound, views.upperBound)
       text += " v " + (first.epoch > 0 ? first.name : Self.range(first.number, last.number))
     }

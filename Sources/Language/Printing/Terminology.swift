@@ -1,10 +1,11 @@
 package import PBFT
 
-/// The terms of one protocol, for text that all protocols share.
+/// The words that one protocol uses for common concepts, such as "view" or "ballot", for use in
+/// text that all protocols share.
 package struct Terminology: Sendable {
   /// The protocol's name for use in labels; nil for PBFT, which is assumed if no protocol is named.
   package let qualifier: String?
-  /// The period under one primary: `view` or `ballot`.
+  /// The term for the period in which one replica leads: `view` or `ballot`.
   package let view: String
   /// The letter before a view's number, as in `v1` or `b1.1`.
   package let viewLetter: Character
@@ -16,7 +17,7 @@ package struct Terminology: Sendable {
   package let viewOwner: String
   /// The verb for becoming active in a view.
   package let enters: String
-  /// The verb for asking for a view.
+  /// The verb that describes a replica asking to move to a new view: `requests` or `starts`.
   package let requests: String
   /// The longer phrase for asking for a view, such as `starts a view change to`.
   package let startsViewChange: String

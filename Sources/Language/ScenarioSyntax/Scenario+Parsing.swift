@@ -44,7 +44,8 @@ extension Parser {
     if let next, next.kind == .word {
       try rejectSessionKeyword(next)
       let word = next.text.lowercased()
-      // `compare` alone is the key action for two branches, which the command prompt handles.
+      // `compare` followed by protocol names is a header line. Without names it compares two
+      // timeline branches, and the command prompt handles it.
       if word == "compare", let name = second,
         ReplicationProtocol(rawValue: name.text.lowercased()) != nil
       {

@@ -10,8 +10,8 @@ package struct Scenario: Hashable, Sendable {
     case time(TimeCommand)
     /// `expect CONDITION`: asserts that the condition holds at this point of the scenario.
     case expect(Condition)
-    /// `control CONDITION`: asserts that the condition holds at this point in a control run, which
-    /// has every rule enabled.
+    /// `control CONDITION`: asserts that the condition holds at this point when the scenario is
+    /// rerun with every protocol rule enabled.
     case control(Condition)
     /// `say "…"`: narration; several in a row make a paragraph.
     case say(String)
@@ -36,8 +36,10 @@ package struct Scenario: Hashable, Sendable {
   package var title: String?
   package var metadata: Metadata
   package var configuration: Configuration
-  /// `beside pbft vr paxos`: the protocols after the first, whose clusters receive the same
-  /// commands.
+  /// The protocols to compare with the main one, such as VR and Multi-Paxos in `compare pbft vr
+  /// paxos`.
+  ///
+  /// Each runs its own cluster, which receives the same commands.
   package var otherProtocols: [ReplicationProtocol] = []
   package var lines: [Line]
   /// The user's recorded commands, if the file is a saved session.
@@ -55,7 +57,8 @@ package struct Scenario: Hashable, Sendable {
     self.session = session
   }
 
-  /// Creates a scenario whose statements have the line numbers at which `text` prints them.
+  /// Creates a scenario from statements, numbering them as the lines that they would occupy in the
+  /// printed scenario file.
   package init(
     title: String? = nil, configuration: Configuration = Configuration(), statements: [Statement]
   ) {
@@ -119,8 +122,8 @@ extension Scenario.Statement {
     }
   }
 
-  /// Whether the statement adds to the lesson's preceding stop, such as a question or task, instead
-  /// of preparing the next one.
+  /// Whether the statement belongs to the lesson's previous pause, as a `hint` belongs to the task
+  /// above it.
   package var belongsToPreviousStop: Bool {
     if case .lesson(let line) = self { line.belongsToPreviousStop } else { false }
   }

@@ -12,7 +12,8 @@ package struct ScenarioParser: Sendable {
 
   private let advice: Advice
 
-  /// Adds to an error what the author may have meant by the line.
+  /// A function that adds suggestions to a parse error, given the faulty line and the cluster's
+  /// configuration.
   package typealias Advice = @Sendable (LanguageError, String, Configuration) -> LanguageError
 
   package init(advice: @escaping Advice) { self.advice = advice }
@@ -151,7 +152,7 @@ package struct ScenarioParser: Sendable {
     return names
   }
 
-  /// The parsed scenario, which must not be empty.
+  /// Returns the parsed scenario, or throws if it has neither statements nor a saved session.
   package func finish() throws(LanguageError) -> Scenario {
     if scenario.lines.isEmpty, scenario.session == nil {
       throw LanguageError(

@@ -1,9 +1,12 @@
 package import Simulation
 
-/// The line `check 5 ~a41f09c21b7733d0 k3Jd9`, which records the observable events up to a step.
+/// A `check` line in a saved session, which holds a hash of all observable events up to a step so
+/// that a replay can be verified.
+///
+/// An example is `check 5 ~a41f09c21b7733d0 k3Jd9`.
 package struct EventCheck: Hashable, Sendable {
   package let step: Int
-  /// The running hash of the events at that step; it decides whether a replay differs.
+  /// The hash of all events up to `step`, which a faithful replay must reproduce.
   let hash: StateHash
   /// One character of the running hash for each step since the last check, used to find the step at
   /// which a replay diverges.
@@ -23,10 +26,10 @@ extension EventCheck {
       stepCodes: String(decoding: hashes.map(Self.code), as: UTF8.self))
   }
 
-  /// Returns the first step at which a replay differs from the saved run, given the replay's hash
-  /// for each step; nil if none.
+  /// Returns the first step at which a replay differs from the saved run, or nil if they match.
   ///
-  /// One time in 62 a step's code matches by chance, and a later step is reported.
+  /// Only one character of each step's hash is saved, so a differing step is missed with
+  /// probability 1/62, and a later step is then reported.
   package func firstDifference(from replayed: (Int) -> UInt64) -> Int? {
     if replayed(step) == hash.bits { return nil }
     return zip((step - stepCodes.utf8.count + 1)..., stepCodes.utf8)

@@ -18,7 +18,8 @@ extension Session {
     }
   }
 
-  /// Whether a text has a `session` line with a line break after it.
+  /// Returns whether the text contains a saved session, which starts with a complete `session`
+  /// line.
   package static func begins(in text: String) -> Bool {
     var lines: TextLines = TextLines(text)
     while let line = lines.next() {
@@ -29,11 +30,13 @@ extension Session {
 }
 
 extension Session.Entry {
-  /// Returns whether `line`, from which this entry was parsed, is certainly not a truncated longer
-  /// line.
+  /// Returns whether `line`, the text of this entry, is certainly complete.
+  ///
+  /// `step 1`, for example, is not: it could be a truncated `step 12`.
   package func isComplete(as line: String, in vocabulary: Vocabulary) -> Bool {
     switch self {
-    // A hash has a fixed length, and a note ends with its quotation mark.
+    // These lines would not parse if they were truncated. For example, a hash has a fixed length,
+    // and a note needs its closing quotation mark.
     case .state, .checksum, .time(.note), .command(.rule): return true
     case .command(.request): return line.trimmed.unicodeScalars.last == "\""
     case .command(.crash(let replica)), .command(.silence(let replica)),

@@ -4,7 +4,7 @@ internal import Simulation
 /// The keywords that are valid only in the saved session of a scenario file.
 private let sessionWords = ["state", "reached", "check", "checksum", "skipped"]
 
-/// The longest text of a program's version, in bytes of UTF-8.
+/// The maximum length of the program version in a `session` line, in bytes of UTF-8.
 private let longestVersion = 100
 
 extension Session.Heading {

@@ -1,12 +1,14 @@
 package import PBFT
 package import Simulation
 
-/// The commands that a user gave, as a file stores them after the scenario.
+/// A saved session: the commands that a user entered, stored in a file after the scenario.
 ///
-/// Replayed from the start they rebuild the history, with its branches, names and notes. The article
-/// *Sessions* describes the format.
+/// Replaying the commands from the start rebuilds the timeline, including its branches and notes.
+/// The article *Sessions* describes the format.
 package struct Session: Hashable, Sendable {
-  /// The format that this program writes; it reads all earlier ones too.
+  /// The version of the session format that this program writes.
+  ///
+  /// It also reads all earlier versions.
   package static let version: Int = 2
 
   /// The line that starts a session and records its versions and protocol, such as `session 2 "0.1"
@@ -37,20 +39,23 @@ package struct Session: Hashable, Sendable {
   package enum Entry: Hashable, Sendable {
     case command(Command)
     case time(TimeCommand)
-    /// `skipped drop #12`: an empty step in place of a command that no longer applied.
+    /// `skipped drop #12`: a step that does nothing, recorded in place of a command that could not
+    /// be applied during a replay.
     case skipped(Command)
-    /// `reached 3`: the lesson reached its third stop at this point.
+    /// `reached 3`: the lesson reached its third pause at this point.
     ///
-    /// `reached 0` means no stop.
+    /// `reached 0` clears the pauses recorded so far.
     case reached(Int)
-    /// `state 57 ~a41f09c21b7733d0`: the hash of the internal state, in format 1.
+    /// `state 57 ~a41f09c21b7733d0`: the hash of the simulation's internal state at step 57, used
+    /// by version 1 of the session format.
     case state(step: Int, StateHash)
     case check(EventCheck)
     /// `checksum ~a41f09c21b7733d0`: the hash of the text before it.
     case checksum(StateHash)
-    /// A further `session` line, from a program with another format or engine revision.
+    /// A later `session` line, added when a program with a different format version or engine
+    /// revision continued the file.
     ///
-    /// That program verified the earlier lines and wrote the later ones.
+    /// That program verified the lines above this one and wrote the lines below it.
     case heading(Heading)
   }
 
@@ -79,7 +84,8 @@ package struct Session: Hashable, Sendable {
     self.number = number
   }
 
-  /// The heading of the program that wrote to the file last.
+  /// The last `session` line in the file, which identifies the program that wrote to it most
+  /// recently.
   package var lastHeading: Heading {
     for line in lines.reversed() {
       if case .heading(let later) = line.entry { return later }

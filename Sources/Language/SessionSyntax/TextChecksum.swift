@@ -1,18 +1,19 @@
 internal import PBFT
 package import Simulation
 
-/// The running checksum of a session's text, which shows whether a replay differs because of an
-/// edit or a changed engine.
+/// The running checksum of a session file's text.
 ///
-/// Each `checksum` line covers the previous one and the lines since. Line endings, blank lines,
-/// comment lines and whitespace around a line do not count.
+/// If a replay differs from the saved run, the checksum shows whether the file was edited or the
+/// engine changed. Each `checksum` line covers the previous checksum and the lines after it. Line
+/// endings, blank lines, comment lines and whitespace around a line are ignored.
 package struct TextChecksum: Hashable, Sendable {
   private var fingerprint: Fingerprint = Fingerprint()
   /// The number of the last `checksum` line read; 0 if there was none.
   package private(set) var lastLine: Int = 0
   /// Whether lines were added after the last `checksum` line.
   package private(set) var hasUncoveredLines: Bool = false
-  /// The first lines that did not match their checksum.
+  /// The line numbers of the first block of lines that did not match its checksum; nil if all
+  /// blocks matched.
   package private(set) var mismatch: ClosedRange<Int>?
 
   package init() {}
@@ -27,7 +28,7 @@ package struct TextChecksum: Hashable, Sendable {
     hasUncoveredLines = true
   }
 
-  /// The checksum to write after the lines added so far.
+  /// Returns the checksum of the lines added so far, and starts a new block of lines.
   package mutating func finish() -> StateHash {
     let value: StateHash = StateHash(bits: fingerprint.bits)
     restart(from: value)

@@ -71,7 +71,8 @@ extension Parser {
       let settings = configuration.settings
       configuration.settings.assignAhead = max(1, min(settings.assignAhead, settings.logSize))
     }
-    // A shuffled order of primaries must use the final seed, which may come later in the line.
+    // Seed the random order of primaries only after the whole line is parsed, because `seed=` may
+    // follow `primaries=random`.
     if case .permuted = configuration.settings.primaries {
       configuration.settings.primaries = .permuted(seed: configuration.seed)
     }
@@ -167,7 +168,9 @@ extension Parser {
     throw unexpected("\(first) or \(other)", among: [first, other])
   }
 
-  /// Parses the value of `compat=`; release 0.1 is valid only for PBFT, its only protocol.
+  /// Parses the value of `compat=`, which names an earlier release to emulate.
+  ///
+  /// Release 0.1 supported only PBFT, so it is rejected for the other protocols.
   private mutating func release(supporting replicationProtocol: ReplicationProtocol)
     throws(LanguageError) -> Release?
   {

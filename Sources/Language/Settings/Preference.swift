@@ -4,9 +4,9 @@ package enum Preference: Hashable, Sendable {
   case theme(String)
   /// `ascii on`: only plain ASCII characters.
   case ascii(Bool)
-  /// `motion off`: nothing moves between events.
+  /// `motion off`: turns off the animation of messages and timers.
   case motion(Bool)
-  /// `mouse off`: leaves the mouse to the terminal, for selecting text.
+  /// `mouse off`: stops capturing the mouse, so that the terminal can use it to select text.
   case mouse(Bool)
   /// `pace x2`: sets the playback speed.
   case pace(String)
@@ -50,7 +50,8 @@ package struct PreferenceList: Sendable {
   /// The errors in the lines that could not be parsed, in line order.
   package private(set) var parseErrors: [LanguageError] = []
 
-  /// Reads a settings file; never fails as a whole.
+  /// Parses a settings file, collecting the errors of invalid lines in `parseErrors` instead of
+  /// throwing.
   package init(parsing text: String, among names: Names) {
     for (index, line) in TextLines(text).enumerated() {
       do throws(LanguageError) {
@@ -88,7 +89,7 @@ extension Parser {
     case "mouse": return .mouse(try onOrOff())
     case "pace": return .pace(try name("pace", among: names.paces))
     case "key":
-      // Accept any token, because `*` and `"\""` are keys too.
+      // Accept any kind of token, because keyboard keys such as `*` and `"` can be bound too.
       guard let key = next else { throw unexpected("a key and an action, such as x drop") }
       skip()
       return .key(key.text, column: key.column, action: try keyActionName(among: names.actions))
@@ -111,7 +112,8 @@ extension Parser {
     return name
   }
 
-  /// Parses a key action's name, written with hyphens or spaces: `stop-back` or `stop back`.
+  /// Parses the name of the action to bind to a keyboard key; its words may be joined by hyphens or
+  /// spaces.
   ///
   /// There are many actions, so an error lists only those that resemble the unknown name.
   private mutating func keyActionName(among names: [String]) throws(LanguageError) -> String {

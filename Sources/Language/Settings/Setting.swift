@@ -13,6 +13,7 @@ package enum Setting: String, Hashable, Sendable, CaseIterable {
   case timeout = "T"
   case clientTimeout = "client-timeout"
   case seed, clients, latency, scheme, primaries, idle, heartbeat, spare
+  /// How many requests a client may have outstanding, and whether they execute in timestamp order.
   case outstanding, order
   case voteWait = "vote-wait"
   case clock, skew
@@ -21,6 +22,7 @@ package enum Setting: String, Hashable, Sendable, CaseIterable {
   case keyRefresh = "key-refresh"
   case tentative, reads, replies
   case digestReplies = "digest-replies"
+  /// The protocol rules to disable.
   case without
 
   /// The settings that choose MACs and the optimisations of section 5.

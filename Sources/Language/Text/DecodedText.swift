@@ -1,4 +1,4 @@
-/// The text of a whole file, within ``TextLimits``.
+/// The decoded text of a whole file, checked against the size limits in ``TextLimits``.
 package struct DecodedText: Sendable {
   /// The text with LF as its line ending.
   ///

@@ -1,7 +1,7 @@
-/// Finds the end of one line of UTF-8, whose bytes may arrive in pieces.
+/// Finds the end of one line of UTF-8, whose bytes may arrive in chunks.
 ///
-/// LF and CR always end a line. VT, FF, NEL, U+2028 and U+2029 do so only outside straight quotation
-/// marks, because saved notes and values may contain them.
+/// LF and CR always end a line. The rarer line breaks (VT, FF, NEL, U+2028 and U+2029) end it only
+/// outside straight quotation marks, because a quoted note or value may contain them.
 struct LineScanner: Sendable {
   private enum Context: Sendable {
     case command, quoted, escaped, afterHash, comment
@@ -35,7 +35,8 @@ struct LineScanner: Sendable {
     return nil
   }
 
-  /// The length of the VT, FF, NEL, U+2028 or U+2029 that the last byte completes.
+  /// Returns the length in bytes of the uncommon line ending (VT, FF, NEL, U+2028 or U+2029) that
+  /// was just scanned; nil if there is none.
   private func rareEnding(_ line: UnsafePointer<UInt8>) -> Int? {
     switch line[length - 1] {
     case 0x0B, 0x0C: 1
@@ -45,7 +46,10 @@ struct LineScanner: Sendable {
     }
   }
 
-  /// Enters a quotation at `"`, or a comment at a `#` that does not begin a message number.
+  /// Updates `context` for the last scanned byte.
+  ///
+  /// A `"` starts a quoted string, and a `#` starts a comment unless it begins a message number
+  /// such as `#31`.
   private mutating func updateContext(_ line: UnsafePointer<UInt8>) {
     let byte: UInt8 = line[length - 1]
     switch context {

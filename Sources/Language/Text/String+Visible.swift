@@ -1,6 +1,8 @@
 extension Unicode.Scalar {
-  /// Whether the scalar is a control character other than a tab, a line or paragraph separator, or
-  /// a control that changes the direction of the following text.
+  /// Whether the scalar can disturb the layout of printed text.
+  ///
+  /// Such scalars are control characters (except the tab), line and paragraph separators, and
+  /// text-direction controls.
   package var isLayoutControl: Bool {
     if value >= 0x20, value < 0x7f { return false }
     return switch value {

@@ -1,10 +1,11 @@
 /// How a text is stored as bytes.
 enum TextEncoding: Hashable, Sendable {
-  /// UTF-8, in which single lines may be Windows-1252.
+  /// UTF-8; a line that is not valid UTF-8 may be read as Windows-1252 instead.
   case utf8
   case utf16(isBigEndian: Bool)
 
-  /// How many bytes are enough to recognise an encoding or another format.
+  /// The number of leading bytes needed to recognise a file's encoding, or a non-text format such
+  /// as PDF.
   static let signatureLength: Int = 5
 
   /// The replacement for bytes that cannot be decoded.
@@ -38,7 +39,8 @@ enum TextEncoding: Hashable, Sendable {
     }
   }
 
-  /// Whether a text without a byte order mark begins with two ASCII characters, or `#`, in UTF-16.
+  /// Returns whether bytes without a byte order mark look like UTF-16, because they begin with `#`
+  /// or two ASCII characters in that encoding.
   private static func isUTF16(_ bytes: [UInt8], highByte high: Int) -> Bool {
     let low: Int = 1 - high
     guard bytes.count >= 4, bytes[high] == 0, (1..<0x80).contains(bytes[low]) else { return false }

@@ -9,17 +9,20 @@ package enum TextLimits {
 
   /// The maximum number of lines in a file.
   ///
-  /// A journal reaches `fileSize` first, at under four million lines.
+  /// An autosave journal never reaches this limit, because it exceeds `maxFileSize` at under four
+  /// million lines.
   package static let lineCount: Int = 5_000_000
 
-  /// The maximum number of commands in a scenario or session, which equals a history's default step
-  /// limit.
+  /// The maximum number of commands in a scenario or session, which equals the default limit on the
+  /// steps that `History` records.
   static let commandCount: Int = 1_000_000
 
   /// The maximum length in bytes of a command line.
   package static let lineLength: Int = 1_000_000
 
-  /// The maximum length in bytes of a trace line, in which a NEW-VIEW may list a whole log.
+  /// The maximum length in bytes of one line of a trace file.
+  ///
+  /// The limit is high because the line for a NEW-VIEW may list a replica's whole log.
   package static let traceLineLength: Int = 64_000_000
 
   /// How many `in PROTOCOL` prefixes one command may have.

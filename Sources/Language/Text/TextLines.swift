@@ -13,7 +13,8 @@ package struct TextLines: Sequence, IteratorProtocol, Sendable {
   package var hadLineEnding: Bool { reader.hadLineEnding }
 
   package mutating func next() -> String? {
-    // A reader of decoded text has no limits, so it never throws.
+    // `try?` hides no error here: a reader created from a `String` enforces no limits, so it never
+    // throws.
     (try? reader.nextLine()).map { String(decoding: $0, as: UTF8.self) }
   }
 

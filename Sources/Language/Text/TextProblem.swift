@@ -1,6 +1,6 @@
 /// Why bytes cannot be read as lines of text.
 package enum TextProblem: Error, Hashable, Sendable, CustomStringConvertible {
-  /// The bytes are in another format, which is named with its article: `a PDF document`.
+  /// The file is in an unsupported format, described by a phrase such as `a PDF document`.
   case otherFormat(String)
   case binary
   case lineTooLong(line: Int, limit: Int)

@@ -14,11 +14,12 @@ package struct TextReader: Sendable {
   private let longestLine: Int
   private var encoding: TextEncoding?
   private var transcoder: UTF16Transcoder?
-  /// The bytes from `start` on have not been returned yet.
+  /// The buffered input; the bytes from `lineStart` onwards have not been returned as lines yet.
   private var buffer: [UInt8] = []
   private var start: Int = 0
   private var scanner: LineScanner = LineScanner()
-  /// Whether the last line ended with CR, so that an LF after it ends no further line.
+  /// Whether the previous line ended with CR, in which case a following LF is part of the same line
+  /// ending.
   private var followsReturn: Bool = false
 
   private static let byteOrderMark: [UInt8] = [0xEF, 0xBB, 0xBF]
@@ -34,8 +35,8 @@ package struct TextReader: Sendable {
     buffer.removeFirst(start)
     start = 0
     if transcoder == nil { buffer += bytes } else { transcoder?.append(bytes, to: &buffer) }
-    // Do not wait for a full encoding signature after a short interactive line, which needs an
-    // immediate response.
+    // Choose the encoding as soon as a whole line has arrived, however short it is, because an
+    // interactive user is waiting for a response.
     let hasLine: Bool = buffer.last == 0x0A && buffer.first ?? 0 < 0xFE
     if encoding == nil, buffer.count >= TextEncoding.signatureLength || hasLine {
       try chooseEncoding()
@@ -61,8 +62,8 @@ package struct TextReader: Sendable {
     }
     let ending: Int? = scanToEnding()
     var line: ArraySlice<UInt8> = buffer[start..<start + scanner.length - (ending ?? 0)]
-    // Only the first line is checked for zero bytes, because a power cut can leave zeros at the end
-    // of a journal.
+    // Zero bytes indicate a binary file. Check only the first line, because a power cut can leave
+    // zeros at the end of an autosaved session.
     if lineNumber == 0, longestLine != .max, line.prefix(1_000).contains(0) { throw .binary }
     if line.count > longestLine { throw .lineTooLong(line: lineNumber + 1, limit: longestLine) }
     guard ending != nil || (isFinished && !line.isEmpty) else { return nil }

@@ -38,13 +38,15 @@ package enum Typography {
     }
   }
 
-  /// The ASCII character of which a scalar is the full-width form.
+  /// Returns the ASCII equivalent of a full-width character, such as `A` for `Ａ`; nil for any other
+  /// scalar.
   static func fullWidth(_ scalar: Unicode.Scalar) -> Character? {
     guard (0xFF01...0xFF5E).contains(scalar.value) else { return nil }
     return Character(Unicode.Scalar(UInt8(scalar.value - 0xFEE0)))
   }
 
-  /// A line without its indentation, a leading `:` and Markdown fences.
+  /// Returns the command in a line, after removing indentation, Markdown code fences and a leading
+  /// `:`.
   static func command(in line: String) -> Substring.UnicodeScalarView {
     func isPadding(_ scalar: Unicode.Scalar) -> Bool { isSpace(scalar) || isInvisible(scalar) }
     var rest: Substring.UnicodeScalarView = line[...].unicodeScalars.drop(while: isPadding)
@@ -63,9 +65,10 @@ package enum Typography {
     return rest
   }
 
-  /// A typed line as the lexer sees it, for code that looks at its words before it is parsed.
+  /// Cleans up a typed line as the lexer would, for code that inspects the line before parsing it.
   ///
-  /// It has no leading `:` or fence, and only ordinary spaces outside straight quotation marks.
+  /// Removes a leading `:` and Markdown fences, and replaces tabs and unusual spaces with ordinary
+  /// spaces outside straight quotation marks.
   package static func tidied(_ line: String) -> String {
     var result: String.UnicodeScalarView = String.UnicodeScalarView()
     var (isQuoted, isEscaped): (Bool, Bool) = (false, false)

@@ -1,4 +1,4 @@
-/// Converts UTF-16 to UTF-8, in pieces that may end inside a character.
+/// Converts UTF-16 to UTF-8 incrementally; a chunk of input may end in the middle of a character.
 struct UTF16Transcoder: Sendable {
   private let isBigEndian: Bool
   private var firstByte: UInt8?
@@ -18,7 +18,8 @@ struct UTF16Transcoder: Sendable {
     }
   }
 
-  /// Ends the text, which may stop inside a character.
+  /// Finishes the conversion, appending a substitute character if the input ended in the middle of
+  /// a character.
   mutating func finish(_ output: inout [UInt8]) {
     if firstByte != nil || leadSurrogate != nil { output += TextEncoding.substitute.utf8 }
     (firstByte, leadSurrogate) = (nil, nil)

@@ -1,4 +1,4 @@
-/// Reads a line that is not valid UTF-8.
+/// A fallback decoder that tries Windows-1252 for a line that is not valid UTF-8.
 enum Windows1252 {
   /// The characters from 0x80 to 0x9F, with a substitute for each of the five unassigned bytes.
   private static let extras: [Unicode.Scalar] = Array(
@@ -9,9 +9,11 @@ enum Windows1252 {
   /// A longer run suggests Cyrillic, Greek or Chinese text.
   private static let longestRun: Int = 3
 
-  /// The line in UTF-8, with a substitute for each byte whose meaning is in doubt.
+  /// Converts a line to valid UTF-8, replacing bytes that cannot be decoded reliably with a
+  /// substitute character.
   ///
-  /// Only the first `commandLength` bytes decide the encoding, because the rest is a comment.
+  /// The encoding is guessed from the first `commandLength` bytes only, because the rest of the
+  /// line is a comment.
   static func repair(_ line: ArraySlice<UInt8>, commandLength: Int) -> [UInt8] {
     let command: ArraySlice<UInt8> = line.prefix(commandLength)
     let hasUTF8Letters: Bool = command.contains { $0 >= 0x80 } && isUTF8(command)

@@ -2,7 +2,8 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// The named parts of patterns, in the notation of ``Phrasing``.
+/// The named sub-patterns, such as `REPLICA` and `TIME`, that the patterns of a ``Phrasing`` use as
+/// placeholders.
 enum Phrase {
   static let all: [String: [Form]] = {
     var all: [String: [Form]] = catalogue
@@ -15,7 +16,8 @@ enum Phrase {
   private typealias Table = KeyValuePairs<String, KeyValuePairs<String, Meaning>>
 
   private static let names: Table = [
-    // A replica that cannot be mistaken for a count.
+    // A replica that is named explicitly, as in `R2` or `primary`, rather than by a bare number
+    // that could be a count.
     "NAMED": [
       "r INDEX": "R$1",
       "replica|node|server|machine|process|backup [number|#] [r] INDEX": "R$1",
@@ -49,7 +51,8 @@ enum Phrase {
       "timeline|branches|history|tree": "timeline",
       "compare|comparison|beside": "compare",
     ],
-    // Phrases that can be respelt where the strict parser fails in an otherwise canonical line.
+    // The kinds of argument that may be written informally in an otherwise canonical command. They
+    // are rewritten when the strict parser rejects them.
     "RESPELT": ["TIME|REPLICA|CLIENT|KIND|BEHAVIOUR|RULE|TIMER|PHASE": "$1"],
     "PHASE": ["pre-prepared": "pre-prepared"],
   ]
@@ -84,9 +87,10 @@ enum Phrase {
       "from|outgoing|outgoing-from|sent-by NODE": "$1>*",
       "to|into|incoming|incoming-to NODE": "*>$1",
     ],
-    // Without an arrow, messages go from the first to the second.
+    // If two nodes are named without an arrow, the first is the sender and the second is the
+    // recipient.
     "FLOW": ["ARROW": "$1", "NODE [,] NODE": "$1>$2", "NODE": "$1>*", "EVERYONE": "*>*"],
-    // Without an arrow, a connection is made or broken in both directions.
+    // If nodes are named without an arrow, the command applies to both directions of the link.
     "CONNECTION": ["ARROW": "$1", "NODE [,|from|with] NODE|OTHERS": "$1<>$2", "NODE": "$1<>*"],
     "TRAFFIC": ["[KIND|KINDS] FLOW": "$1 $2", "FLOW KIND|KINDS": "$2 $1", "KIND|KINDS": "$1 *>*"],
     "MESSAGE": [
@@ -170,7 +174,8 @@ enum Phrase {
       "KIND": forms(kinds),
       "KINDS": forms(kinds) { $0 == "reply" ? "replies" : $0 + "s" },
       "BEHAVIOUR": forms(FaultKind.allCases.map(\.keyword)),
-      // The Byzantine behaviours whose names are unambiguous; `slow` can also mean a link delay.
+      // All Byzantine behaviours except `slow`, which is ambiguous because it can also mean a link
+      // delay.
       "ATTACK": forms(FaultKind.allCases.filter { $0 != .slow }.map(\.keyword)),
       "PROTOCOL": forms(ReplicationProtocol.allCases.map(\.rawValue)),
       "FRACTION": (1...99).map {

@@ -1,6 +1,6 @@
 internal import Language
 
-/// Ways to change settings, switch tabs and inspect replicas.
+/// Informal wordings of the commands that change settings, switch tabs and inspect replicas.
 extension Phrasing {
   static let settings: [Phrasing] = appearance + cluster
 

@@ -1,6 +1,7 @@
 internal import Language
 
-/// Ways to disturb and restore links, and to act on single messages.
+/// Informal wordings of the commands that disrupt or restore network links, or act on single
+/// messages.
 extension Phrasing {
   static let links: [Phrasing] = delays + losses + repairs + messages
 

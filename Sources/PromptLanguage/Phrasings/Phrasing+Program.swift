@@ -1,6 +1,7 @@
 internal import Language
 
-/// Ways to get help, to save, open and start again, and to quit.
+/// Informal wordings of the commands that show help, save or open files, restart the scenario and
+/// quit.
 extension Phrasing {
   static let program: [Phrasing] = help + files
 

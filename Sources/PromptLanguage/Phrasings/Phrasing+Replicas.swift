@@ -1,6 +1,7 @@
 internal import Language
 
-/// Ways to crash, restart and corrupt replicas, and to make them change view.
+/// Informal wordings of the commands that crash or restart replicas, make them Byzantine, or start
+/// a view change.
 extension Phrasing {
   static let replicas: [Phrasing] = crashes + byzantine + viewChanges
 

@@ -1,6 +1,8 @@
 internal import Language
 
-/// Ways to send a request; if the line names no client, the first client sends it.
+/// Informal wordings of the `request` command.
+///
+/// If the line names no client, the first client sends the request.
 extension Phrasing {
   static let requests: [Phrasing] = [
     Phrasing(

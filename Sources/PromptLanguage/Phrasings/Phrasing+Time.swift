@@ -1,6 +1,7 @@
 internal import Language
 
-/// Ways to step, run and travel in time, including those of gdb and vim.
+/// Informal wordings of the commands that step, run and rewind the simulation, including
+/// abbreviations from gdb and vim.
 extension Phrasing {
   static let time: [Phrasing] = backwards + forwards + stopping
 

@@ -87,7 +87,8 @@ extension World {
     if let state = viewstamped(replica) {
       return (state.acknowledgementCount(for: n), settings.needs.prepares)
     }
-    // The votes for a chosen value are discarded, and no more are needed.
+    // Multi-Paxos discards the votes once a value is chosen, so report that no more votes are
+    // needed.
     return (
       paxos(replica)?.votes(for: n)?.count ?? 0,
       hasReached(.chosen, n, at: replica) ? 0 : settings.needs.quorum

@@ -2,12 +2,13 @@ package import Language
 package import PBFT
 package import Simulation
 
-/// The part of a lesson in which the student takes control: free play, or a task with graded goals.
+/// The part of a lesson in which the student controls the cluster, either to experiment freely or
+/// to solve a task with graded goals.
 package struct Assignment: Hashable, Sendable {
   package let text: String
-  /// Whether this is a task, whose goals earn points, rather than free play.
+  /// Whether the assignment is a graded task, rather than ungraded experimentation.
   package let isTask: Bool
-  /// The messages to show when their conditions become true.
+  /// The texts to show to the student, each when its condition becomes true.
   package var remarks: [Remark] = []
   package var goals: [LessonLine.Goal] = []
   /// The keywords of the allowed commands; if empty, every command except `rule` is allowed.
@@ -25,8 +26,8 @@ package struct Assignment: Hashable, Sendable {
     package let text: String
   }
 
-  /// Explains why the condition of a goal or remark can never hold in this cluster; nil if every
-  /// condition can.
+  /// Explains why one of the assignment's conditions can never hold in this cluster; nil if all of
+  /// them can.
   package func impossibleCondition(in world: World) -> String? {
     guard !world.settings.usesLegacy(.acceptingImpossibleConditions) else { return nil }
     for condition in goals.map(\.condition) + remarks.map(\.condition) {
@@ -55,7 +56,7 @@ package struct Assignment: Hashable, Sendable {
 }
 
 extension Command {
-  /// The name of the command itself, inside any `in PROTOCOL` or `if any`.
+  /// The command's keyword, such as `crash`, ignoring an `in PROTOCOL` prefix.
   package var word: String { String(unwrapped.text.prefix { $0 != " " }) }
 
   /// Whether the command counts towards a task's command limit; `step` and `run` do not.

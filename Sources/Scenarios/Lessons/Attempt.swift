@@ -2,23 +2,28 @@ internal import Language
 internal import PBFT
 package import Simulation
 
-/// A student's progress with an assignment, on the current branch of a history.
+/// Tracks a student's progress towards the goals of an assignment, along the current branch of the
+/// simulation's history.
 ///
-/// The same checks apply to interactive play, to a submission and to the scenario's own solution.
+/// The same checks apply to interactive use, to a submitted session and to the scenario's own
+/// solution.
 package struct Attempt: Sendable {
   package let assignment: Assignment
   /// The step at which the student took control.
   package let start: Int
-  /// For each goal, the step at which it became true or, for a `keep` goal, false; nil if that has
-  /// not happened.
+  /// For each goal, the step at which it was reached; nil if it has not been.
+  ///
+  /// For a goal that must hold throughout (`keep`), the entry is instead the step at which it was
+  /// first violated.
   package private(set) var goalSteps: [Int?]
-  /// For each remark, the step at which its condition became true; nil if it has not.
+  /// For each of the assignment's conditional messages, the step at which its condition became
+  /// true; nil if it has not.
   package private(set) var remarkSteps: [Int?]
   /// The student's commands that count towards the command limit.
   package private(set) var commands: [Command] = []
   /// The first violation of the task's rules, after which no further goal can be reached.
   package private(set) var breach: Breach?
-  /// Whether every `goal` is reached, after which nothing changes the points.
+  /// Whether every goal that must become true has been reached, which makes the score final.
   private var hasReachedGoals: Bool = false
   private var lastCommandTime: Instant
   private var cursor = HistoryCursor()
@@ -30,7 +35,7 @@ package struct Attempt: Sendable {
     package let text: String
   }
 
-  /// An attempt that begins at the present moment of a history.
+  /// Creates an attempt that starts at the history's current step.
   package init(_ assignment: Assignment, from history: History) {
     self.assignment = assignment
     (start, lastEvaluatedStep) = (history.step, history.step)
@@ -61,7 +66,9 @@ package struct Attempt: Sendable {
     }
   }
 
-  /// Checks the one step taken since the last call, if any; for callers that never go back in time.
+  /// Evaluates the latest step, if it is new.
+  ///
+  /// The caller must call this after every step and must never rewind the history.
   package mutating func advance(with history: History) {
     guard history.step > lastEvaluatedStep else { return }
     evaluateStep(in: history.world, after: history.recordedAction(after: history.step - 1))
@@ -84,7 +91,8 @@ package struct Attempt: Sendable {
 
   private mutating func evaluateStep(in world: World, after action: RecordedAction?) {
     if case .command(let command)? = action, command.countsTowardsLimit { record(command, world) }
-    // A faulty spare starts to count when it joins, which is some steps after the command.
+    // A faulty standby replica counts against the fault limit only once it joins the cluster, so
+    // check the limit at every step.
     if world.settings.isReconfigurable, !commands.isEmpty { checkFaults(in: world) }
     evaluateConditions(in: world)
   }
@@ -135,9 +143,10 @@ package struct Attempt: Sendable {
 }
 
 extension Attempt {
-  /// Returns whether a goal is met.
+  /// Returns whether the goal at `index` is met.
   ///
-  /// If the task also has ordinary goals, a `keep` goal counts only once one of those is reached.
+  /// A goal that must hold throughout (`keep`) counts only after at least one ordinary goal is
+  /// reached, if the task has any.
   package func isReached(_ index: Int) -> Bool {
     guard assignment.goals[index].isKept else { return goalSteps[index] != nil }
     let ordinaryGoals = assignment.goals.indices.filter { !assignment.goals[$0].isKept }
@@ -150,7 +159,8 @@ extension Attempt {
     !assignment.goals.isEmpty && assignment.goals.indices.allSatisfy(isReached)
   }
 
-  /// Runs the simulation until every goal is reached or no further goal can be.
+  /// Runs the simulation until every goal is reached, the task's rules are broken, or time or steps
+  /// run out.
   ///
   /// The attempt must already have evaluated the history up to its current step.
   package mutating func wait(in history: inout History, atMost steps: Int = .max) {
@@ -162,6 +172,6 @@ extension Attempt {
     }
   }
 
-  /// Whether waiting can no longer change the points.
+  /// Whether running the simulation further can no longer change the score.
   private var isSettled: Bool { breach != nil || hasReachedGoals }
 }

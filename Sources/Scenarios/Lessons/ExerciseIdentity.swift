@@ -1,7 +1,8 @@
 package import Language
 internal import Simulation
 
-/// The setup and goals of an exercise without its wording, by which its saved sessions are recognised.
+/// Identifies an exercise by its setup commands and goals, so that its saved sessions are
+/// recognised even if its wording changes.
 package struct ExerciseIdentity: Hashable, Sendable {
   private let setup: [Command]
   private let goals: [Condition]

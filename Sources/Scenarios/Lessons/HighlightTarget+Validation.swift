@@ -4,7 +4,8 @@ internal import PBFT
 package import Simulation
 
 extension HighlightTarget {
-  /// Why the target does not exist; nil if it does.
+  /// Explains why the item to highlight does not exist in the simulation's current state; nil if it
+  /// exists.
   package func whyMissing(in world: World) -> String? {
     switch self {
     case .replica, .rule: return nil

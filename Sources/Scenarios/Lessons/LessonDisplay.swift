@@ -1,12 +1,13 @@
 package import Language
 package import PBFT
 
-/// What a lesson shows at a stop: the tab, the selected replica, the text size and the highlights.
+/// The display settings while a lesson is paused: the tab, the selected replica, the text size and
+/// the highlights.
 package struct LessonDisplay: Hashable, Sendable {
   package private(set) var tabSelection: TabSelection?
   package private(set) var replica: ReplicaID?
   package private(set) var isBig: Bool?
-  /// The highlighted targets, which are cleared at the lesson's next stop.
+  /// The items highlighted on screen, which are cleared when the lesson continues.
   package private(set) var highlights: [HighlightTarget] = []
 
   fileprivate mutating func apply(_ statement: Scenario.Statement) {
@@ -25,8 +26,9 @@ extension Scenario {
   /// The indices of the lines at which the lesson pauses.
   package var stops: [Int] { lines.indices.filter { lines[$0].statement.isStop } }
 
-  /// What the lesson shows when it stops at a line, or after the last line at the end of the
-  /// scenario.
+  /// Returns the display settings in effect at the line with index `lineIndex`.
+  ///
+  /// An index past the last line gives the settings at the end of the scenario.
   package func display(at stop: Int) -> LessonDisplay {
     var display = LessonDisplay()
     for (index, line) in lines.enumerated().prefix(stop + 1) {

@@ -2,20 +2,21 @@ package import Language
 internal import PBFT
 internal import Simulation
 
-/// A lesson plan for the teacher: each stop, with its question and the right answer.
+/// A lesson plan for the teacher, which lists each pause in the lesson with its question and
+/// correct answer.
 package struct LessonOutline: Sendable {
   package let scenario: Scenario
   package let stops: [Stop]
 
   package struct Stop: Sendable {
-    /// The narration and caption shown at this stop.
+    /// The narration and caption shown at this pause in the lesson.
     package let text: String
-    /// The presenter's notes since the previous stop.
+    /// The presenter's notes since the lesson's previous pause.
     package let notes: [String]
     package let question: Question?
-    /// The correct answer, if this stop reveals one.
+    /// The correct answer, if the lesson reveals one at this pause.
     package let solution: Solution?
-    /// The free play or task that starts at this stop, if any.
+    /// The task or free experimentation that the student starts at this pause, if any.
     package let assignment: Assignment?
   }
 

@@ -2,17 +2,17 @@ package import Language
 
 /// Listing a question's choices and parsing a student's answer.
 extension Question {
-  /// Whether choices are picked by the labels 1, 2, 3.
+  /// Whether the choices are numbered 1, 2, 3 for the student to pick from.
   ///
-  /// If a choice is itself numeric, such as `5` or `R2`, the student types its value and there are
-  /// no labels. Labels are still used if two choices have the same number, which would be
-  /// ambiguous.
+  /// If a choice is itself numeric, such as `5` or `R2`, the student types the value instead. If
+  /// two choices contain the same number, typing it would be ambiguous, so the choices are numbered
+  /// after all.
   package var hasLabels: Bool {
     let values: [String] = numbers.compactMap { $0 }
     return !choices.isEmpty && (values.isEmpty || Set(values).count < values.count)
   }
 
-  /// Each choice as it is listed: `2) It waits`, or `[5]` without labels.
+  /// The choices as displayed: `2) It waits` if they are numbered, and `[5]` otherwise.
   package var listedChoices: [String] {
     hasLabels ? choices.enumerated().map { "\($0 + 1)) \($1)" } : choices.map { "[\($0)]" }
   }
@@ -26,7 +26,8 @@ extension Question {
     }
   }
 
-  /// The digits of `3`, `R3`, `n = 3`, `view 3` or `1.2`; nil for any other text.
+  /// Extracts the number from a text such as `3`, `R3`, `n = 3`, `view 3` or `1.2`; nil for any
+  /// other text.
   private static func number(in text: String) -> String? {
     let digits: Substring = text.drop { !$0.isNumber }
     let name: String = text[..<digits.startIndex].lowercased().filter { $0 != " " && $0 != "=" }
@@ -36,16 +37,19 @@ extension Question {
     return String(digits)
   }
 
-  /// Returns the choice that a single digit selects without Enter: the choice with that label, or
-  /// with that value if no other value starts with the digit.
+  /// Returns the index of the choice that pressing one digit key selects immediately, or nil.
+  ///
+  /// If the choices are not numbered, the digit must equal one choice's value, and no other value
+  /// may start with it.
   package func choice(for digit: Character) -> Int? {
     if hasLabels { return choices.indices.first { "\($0 + 1)" == String(digit) } }
     let numbers: [String?] = numbers
     return numbers.count { $0?.first == digit } == 1 ? numbers.firstIndex(of: String(digit)) : nil
   }
 
-  /// Returns whether a typed answer may start with this character, given how many request labels
-  /// (A, B and so on) exist.
+  /// Returns whether a typed answer may start with `character`.
+  ///
+  /// `requestLabelCount` is the number of letters (A, B, …) that currently name requests.
   package func canBegin(with character: Character, requestLabelCount: Int) -> Bool {
     switch kind {
     case nil where hasLabels:
@@ -64,10 +68,10 @@ extension Question {
     }
   }
 
-  /// Parses a student's answer: the label of a choice, or a value.
+  /// Parses a student's answer, which is either a choice or a value.
   ///
-  /// With `acceptsPosition`, which scripts use, a number that is no choice's value selects the
-  /// choice at that position.
+  /// Scripts set `acceptsPosition`, so that `2` selects the second choice even in an unnumbered
+  /// list, unless a choice has the value 2.
   ///
   /// - Throws: A `LanguageError` that describes the expected input if the answer is of the wrong
   ///   kind.
@@ -100,7 +104,8 @@ extension Question {
         ? "a number from 1 to \(choices.count)" : "one of " + listedChoices.joined(separator: " "))
   }
 
-  /// Rewrites the notation of the lessons, such as `O = {1: A, 2: null}`, in that of `AnswerValue`.
+  /// Converts an answer in the lessons' notation, such as `O = {1: A, 2: null}`, to the syntax that
+  /// `AnswerValue` parses, such as `1:A 2:null`.
   private static func normalised(_ text: String, _ kind: AnswerValue.Kind) -> String {
     let words: [String] = text.split { " ,;:={}()".contains($0) }.map(String.init)
     switch kind {

@@ -17,7 +17,7 @@ package struct Question: Hashable, Sendable {
 package struct Solution: Hashable, Sendable {
   /// The zero-based indices of the correct choices.
   package let correctChoices: [Int]
-  /// The value of the question's answer expression, if it has one.
+  /// The answer as computed from the question's `answer` line; nil if it has no such line.
   package let value: AnswerValue?
   /// The feedback for each choice, if any.
   package let remarks: [String?]

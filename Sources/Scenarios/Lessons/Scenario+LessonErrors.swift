@@ -2,16 +2,16 @@ package import Language
 
 /// Static checks of a lesson's structure.
 extension Scenario {
-  /// The errors that can be found without playing the lesson, in order: lines that have no meaning
-  /// in their position.
+  /// The structural errors that can be found without playing the lesson, such as a `choice` line
+  /// outside a question.
   package var lessonErrors: [LanguageError] {
     var errors: [LanguageError] = []
     func addError(_ index: Int, _ problem: String, _ expected: String? = nil) {
       errors.append(
         LanguageError(line: lines[index].number, column: 1, problem: problem, expected: expected))
     }
-    /// The indices of the open `ask` line and of the open `free` or `task` line, to which later
-    /// lines belong.
+    /// The line indices of the question and of the assignment that are being read; nil outside a
+    /// question or assignment.
     var (askIndex, assignmentIndex): (Int?, Int?)
     var lastStop: Int?
     for (index, line) in lines.enumerated() {

@@ -21,7 +21,7 @@ extension Scenario {
     lines.indices.compactMap { question(askedAt: $0) }
   }
 
-  /// The question that a line asks.
+  /// Returns the question that starts at the given line; nil if that line is not an `ask` line.
   package func question(askedAt ask: Int) -> QuestionBlock? {
     guard case .lesson(.ask(let text)) = lines[ask].statement else { return nil }
     var choices: [LessonLine.Choice] = []
@@ -47,7 +47,8 @@ extension Scenario {
       choices: choices, answer: answer, causes: causes)
   }
 
-  /// The question whose answer a line reveals.
+  /// Returns the question whose answer is revealed at the given line; nil if that line reveals
+  /// none.
   package func question(revealedAt reveal: Int) -> QuestionBlock? {
     guard case .lesson(.reveal) = lines[reveal].statement else { return nil }
     let ask = lines[..<reveal].lastIndex {
@@ -63,8 +64,8 @@ extension Scenario {
 extension Scenario.QuestionBlock {
   /// Computes the correct answer from the simulation's current state.
   ///
-  /// - Throws: `CommandError` if the cluster contradicts the scenario, or if neither gives the
-  ///   answer.
+  /// - Throws: `CommandError` if the computed answer contradicts the one that the scenario
+  ///   declares, or if the question has no answer.
   package func solution(in world: World) throws(CommandError) -> Solution {
     let value = try answer?.value(in: world)
     var correctChoices: [Int] = []

@@ -2,10 +2,12 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// The branches of a saved session, worked out from its lines without simulating anything.
+/// The timeline branches of a saved session, reconstructed from its lines without running the
+/// simulation.
 ///
-/// In a file that `save` wrote, `step 12` is twelve steps and every other command is one. The cost
-/// therefore depends only on the length of the file, whatever cluster and engine it was made with.
+/// This is possible because, in a saved file, `step 12` takes twelve steps and every other command
+/// takes one. The running time therefore depends only on the length of the file, not on the cluster
+/// or the engine that produced it.
 struct SessionTree {
   private struct Branch {
     let parent: Int?
@@ -18,7 +20,8 @@ struct SessionTree {
 
   /// The branch and step reached after the lines applied so far.
   private(set) var position: Moment = Moment(branch: 0, step: 0)
-  /// The branch and step at which each lesson stop was reached, keyed by stop number.
+  /// The branch and step at which the lesson reached each of its pauses, keyed by the pause's
+  /// number.
   private(set) var stops: [Int: Moment] = [:]
   private var branches: [Branch] = [Branch(parent: nil, forkStep: 0, name: "main")]
   private var indicesByName: [String: Int] = ["main": 0]
@@ -86,8 +89,8 @@ struct SessionTree {
       SubmittedSession.Move(line: line, action: action, end: position.step))
   }
 
-  /// Returns the moves from `start` to the end of the current branch; nil if the branch does not
-  /// pass through `start`.
+  /// Returns the recorded actions from `start` to the end of the current branch; nil if the branch
+  /// does not pass through `start`.
   func moves(after start: Moment) -> [SubmittedSession.Move]? {
     guard start.step <= branches[position.branch].end,
       owner(of: start) == owner(of: Moment(branch: position.branch, step: start.step))
@@ -102,7 +105,8 @@ struct SessionTree {
     return Array(segments.reversed().joined())
   }
 
-  /// The branch on which a moment was first reached.
+  /// Returns the branch that first simulated the given step, which is an ancestor branch if the
+  /// step is not after the fork.
   private func owner(of moment: Moment) -> Int {
     var branch: Int = moment.branch
     while let parent = branches[branch].parent, moment.step <= branches[branch].forkStep {

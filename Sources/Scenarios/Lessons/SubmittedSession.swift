@@ -11,7 +11,8 @@ package struct SubmittedSession: Sendable {
     /// The simulation's step after this move.
     package let end: Int
 
-    /// The part of the move between two steps; nil if there is none.
+    /// Returns this move trimmed to the steps after `startStep` and up to `lastStep`; nil if it
+    /// lies outside that range.
     package func part(after first: Int, upTo last: Int) -> Move? {
       guard case .steps(let count) = action else { return first < end && end <= last ? self : nil }
       let stepsInRange: Int = min(end, last) - max(end - count, first)
@@ -22,17 +23,22 @@ package struct SubmittedSession: Sendable {
 
   /// The submitted copy of the scenario, which is never run because the student may have edited it.
   package let scenario: Scenario
-  /// The moves to the end of the branch on which the session was saved.
+  /// The student's actions, from the start of the task to the end of the timeline branch on which
+  /// the session was saved.
   package private(set) var moves: [Move] = []
   /// The step at which the session was saved, which may be before the end of its branch.
   package private(set) var savedStep: Int = 0
-  /// Why the session was not read to its end, or holds no attempt at the task.
+  /// The error that stopped the session from being read, or that says the task was never started;
+  /// nil if there is none.
   package private(set) var problem: LanguageError?
 
-  /// The longest scenario before the `session` line, in bytes.
+  /// The maximum size in bytes of the scenario text that precedes the `session` line.
   private static let longestScenario: Int = 200_000
 
-  /// Reads a session with the names of the exercise's own cluster; nil if the text has no `session` line.
+  /// Parses a submitted session; nil if the text has no `session` line.
+  ///
+  /// Replica and client names are resolved against `configuration`, the original exercise's
+  /// cluster.
   ///
   /// - Throws: `LanguageError` if the scenario or the `session` line cannot be read.
   package init?(_ text: String, in configuration: Configuration) throws(LanguageError) {
@@ -46,8 +52,8 @@ package struct SubmittedSession: Sendable {
     let vocabulary: Vocabulary = Vocabulary(configuration)
     do throws(LanguageError) {
       while let line = lines.next() {
-        // Skip `check` and `checksum` lines: they make up most of a journal and prove nothing,
-        // since a student could recompute them.
+        // Skip `check` and `checksum` lines. They make up most of an autosaved file, and cannot
+        // reveal tampering because a student could recompute them.
         if line.utf8.starts(with: "check".utf8) || TextLines.isBlank(line) { continue }
         guard let entry = try format.entry(in: line, number: lines.number, vocabulary).entry else {
           continue
@@ -88,8 +94,8 @@ package struct SubmittedSession: Sendable {
     guard let task = scenario.exercise?.line, let stop = scenario.stops.firstIndex(of: task) else {
       return nil
     }
-    // If the exercise has no setup commands, a student can begin before advancing to the task with
-    // Space.
+    // If the exercise has no setup commands, the student may have started at step 0 without first
+    // advancing the lesson to the task.
     return tree.stops[stop + 1] ?? (scenario.commands.isEmpty ? Moment(branch: 0, step: 0) : nil)
   }
 }

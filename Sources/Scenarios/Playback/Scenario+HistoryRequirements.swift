@@ -4,25 +4,27 @@ internal import Simulation
 
 /// The past state that a simulation must keep in order to play a scenario.
 extension Scenario {
-  /// Whether playing needs earlier steps: for time travel, a saved session, an assignment, or
-  /// compared protocols that follow the history.
+  /// Whether earlier steps must be kept while the scenario plays.
+  ///
+  /// They are needed to rewind, to replay a saved session, to check an assignment, and to run other
+  /// protocols for comparison.
   package var needsHistory: Bool {
     session != nil || !otherProtocols.isEmpty
       || statements.contains { statement in
         switch statement {
         case .time(let command): command.needsPast
-        // An assignment's solution is tried on a separate branch.
+        // Checking an assignment runs its solution on a copy of the history.
         case .lesson(.free), .lesson(.task): true
         default: false
         }
       }
   }
 
-  /// Whether records of old sequence numbers must be kept, because a line queries them or causes
-  /// faults that are checked against them.
+  /// Whether the simulation must keep its records of old sequence numbers.
   ///
-  /// If all replicas are correct and all rules are enabled, no replica acts on a sequence number
-  /// below every low watermark, so those records can be discarded.
+  /// The records are needed if the scenario queries them, or injects faults whose effects are
+  /// checked against them. If all replicas are correct and all rules are enabled, no replica acts
+  /// on a sequence number below every low watermark, so those records can be discarded.
   var needsPastRecords: Bool {
     let settings = configuration.settings
     return !settings.rulesOff.isEmpty || !settings.cluster.hasEnoughReplicas

@@ -5,12 +5,14 @@ internal import Simulation
 
 /// Checks of a lesson's lines against the simulation during playback.
 extension ScenarioPlayer {
-  /// Checks a lesson line: that what it highlights exists, that its answer is right, and that its
-  /// task can be solved.
+  /// Checks one lesson line against the simulation.
+  ///
+  /// A highlighted item must exist, a revealed answer must be correct, and a task must be solvable.
   mutating func checkLessonLine(_ index: Int) {
     guard case .lesson(let lesson) = scenario.lines[index].statement else { return }
     switch lesson {
-    // A highlighted target must exist at the next stop, so it is checked there.
+    // A highlighted item only has to exist when the lesson next pauses, so defer the check until
+    // then.
     case .point(_?), .show(.message(_?)): pendingHighlights.append(index)
     case .point(nil): pendingHighlights = []
     case .reveal:
@@ -25,7 +27,7 @@ extension ScenarioPlayer {
     }
   }
 
-  /// Checks, at a lesson stop, that every highlighted target exists.
+  /// Checks that every highlighted item exists when the lesson pauses.
   mutating func checkHighlights() {
     for index in pendingHighlights {
       switch scenario.lines[index].statement {

@@ -4,15 +4,16 @@ internal import Simulation
 
 /// Playback of saved sessions and timeline commands.
 extension ScenarioPlayer {
-  /// Replays a session; each of its checks counts as an expectation.
+  /// Replays a saved session, recording a pass or a failure for each hash that it compares with the
+  /// saved run.
   mutating func play(
     _ session: Session, _ onEvents: (Scenario.Line, [TraceEvent]) -> Void
   ) throws(LanguageError) {
     var scenarioToReplay: Scenario = scenario
     scenarioToReplay.configuration = history.world.configuration
     if isControlRun {
-      // A control run keeps every rule enabled and may differ from the saved run, so drop `rule`
-      // commands and checks.
+      // This run keeps every protocol rule enabled, so it may differ from the saved run. Remove the
+      // `rule` commands and the hash checks.
       scenarioToReplay.session?.lines.removeAll {
         if case .command(.rule) = $0.entry { true } else { $0.entry.checkedStep != nil }
       }
@@ -83,10 +84,11 @@ extension ScenarioPlayer {
     if history.stepCount > stepsBefore || !history.keepsPast { onEvents(line, traceEvents) }
   }
 
-  /// Throws a rejected command as a scenario error, or records it as skipped in a control run.
+  /// Handles a command that the simulation rejected, normally by throwing a scenario error.
   ///
-  /// After an unmet `run until`, later commands cannot be expected to apply, so a rejection is only
-  /// recorded as another failure.
+  /// A control run, which keeps every rule enabled, records the command as skipped instead. If an
+  /// earlier `run until` has failed, later commands are likely to fail too, so the rejection is
+  /// only recorded as another failure.
   mutating func handleRejection(_ rejection: CommandError, _ line: Scenario.Line)
     throws(LanguageError)
   {
@@ -104,8 +106,9 @@ extension ScenarioPlayer {
 }
 
 extension History {
-  /// Visits the steps added since the total over all branches was `count`; they are at the end of
-  /// the current branch.
+  /// Calls `body` with the events of each step added since `stepCount` was `count`.
+  ///
+  /// The new steps are at the end of the current branch.
   fileprivate func visitSteps(addedSince count: Int, _ body: ([TraceEvent]) -> Void) {
     let added: Int = stepCount - count
     if added > 0 { visit((end - added + 1)...end, body) }

@@ -3,11 +3,12 @@ internal import PBFT
 internal import Simulation
 
 extension ScenarioPlayer {
-  /// Suggests edits for a scenario that failed only because it relies on an earlier release.
+  /// Suggests edits for a scenario that failed only because it relies on the behaviour of an
+  /// earlier release.
   ///
-  /// Release 0.1 had no `reconnect` rule, had different timers, and put a client that a partition
-  /// does not name into the first group. Each edit is tried, and suggested only if the scenario
-  /// then passes.
+  /// Release 0.1 had different timers and did not resend messages when a link recovered (the
+  /// `reconnect` rule). It also put clients that a `partition` command omitted into the first
+  /// group. An edit is suggested only if the scenario passes with it.
   package func upgradeAdvice() -> [String] {
     guard scenario.session == nil else { return [] }
     let original: Edit = Edit(scenario: scenario)
@@ -34,7 +35,7 @@ extension ScenarioPlayer {
   }
 }
 
-/// An edited scenario, and how its author can make the same edits.
+/// An edited copy of a scenario, with instructions that tell the user how to make the same edits.
 private struct Edit {
   var scenario: Scenario
   var instructions: [String] = []
@@ -73,7 +74,7 @@ private struct Edit {
 }
 
 extension Command {
-  /// Whether the command can bring a link back up, which triggers the `reconnect` rule.
+  /// Whether the command can restore a broken network link.
   var canRestoreLink: Bool {
     switch self {
     case .heal, .lose: true

@@ -3,27 +3,29 @@ package import Language
 internal import PBFT
 package import Simulation
 
-/// Plays a scenario from its first line to its last on its own history, and checks its
-/// expectations.
+/// Plays a whole scenario in a new simulation and checks its expectations.
 package struct ScenarioPlayer: Sendable {
   package let scenario: Scenario
   package internal(set) var history: History
-  /// The simulations of other protocols that receive the same commands; they catch up when they are
-  /// queried.
+  /// The simulations of the other protocols being compared, which receive the same commands.
+  ///
+  /// Each is brought up to date only when it is queried.
   package internal(set) var mirrors: [MirroredSimulation] = []
   /// The result of each expectation checked so far.
   package internal(set) var outcomes: [Outcome] = []
   /// The correct answer to each question, keyed by the index of its `reveal` line.
   package internal(set) var solutions: [Int: Solution] = [:]
-  /// The indices of the `point` and `show message` lines to check at the lesson's next stop.
+  /// The indices of the lines that highlight an item (`point` and `show message`), to be checked
+  /// when the lesson next pauses.
   var pendingHighlights: [Int] = []
   /// Whether this is a control run: the same scenario with every rule enabled.
   package let isControlRun: Bool
-  /// The commands that a control run skipped because the simulation rejected them.
+  /// The commands that were rejected, and therefore skipped, in a run with every rule enabled (a
+  /// control run).
   package internal(set) var skipped: [Outcome] = []
   /// Whether the condition of an earlier `run until` never became true.
   var hasUnmetRunUntil = false
-  /// How the session is replayed, if there is one.
+  /// The options for replaying the scenario's saved session, if it has one.
   let plan: SessionReplay.Plan
   package internal(set) var report: ReplayReport = ReplayReport()
 
@@ -46,13 +48,14 @@ package struct ScenarioPlayer: Sendable {
     package var passed: Bool { failure == nil }
   }
 
-  /// Creates a player for a scenario, or for its control run.
+  /// Creates a player for a scenario.
   ///
-  /// In a control run every rule stays enabled, and n = 3 becomes n = 4. `control` lines are
-  /// checked instead of `expect` lines, and rejected commands are skipped.
+  /// A control run (`isControlRun`) keeps every protocol rule enabled, and enlarges a cluster with
+  /// too few replicas to four. It checks `control` lines instead of `expect` lines, and skips
+  /// rejected commands.
   ///
-  /// If `keepsPast` is false and the scenario needs no history, memory use stays flat and `limit`
-  /// does not apply.
+  /// If `keepsPast` is false and the scenario needs no history, memory use stays constant and the
+  /// step limit `limit` does not apply.
   package init(
     _ scenario: Scenario, isControlRun: Bool = false, limit: Int = History.defaultLimit,
     keepingPast keepsPast: Bool = true
@@ -131,8 +134,10 @@ package struct ScenarioPlayer: Sendable {
     history.world.formatter.whyNot(condition, in: history.world)
   }
 
-  /// Runs a command in a control run, skipping it if rejected: the event or message that it expects
-  /// may never occur there.
+  /// Runs a command in a control run, which keeps every rule enabled.
+  ///
+  /// A rejected command is skipped, because the event or message that it expects may never occur
+  /// with the rules enabled.
   private mutating func playControl(
     _ command: Command, _ line: Scenario.Line, _ onEvents: (Scenario.Line, [TraceEvent]) -> Void
   ) {
@@ -144,9 +149,10 @@ package struct ScenarioPlayer: Sendable {
     }
   }
 
-  /// Records whether an expectation holds.
+  /// Records whether an expected condition holds.
   ///
-  /// A skipped expectation is still validated, except in a control run.
+  /// If `isSkipped` is true, a normal run only checks that the condition is valid, and a run with
+  /// every rule enabled ignores it.
   private mutating func check(
     _ condition: Condition, _ line: Scenario.Line, unless isSkipped: Bool
   ) {

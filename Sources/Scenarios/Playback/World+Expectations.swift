@@ -2,17 +2,19 @@ internal import Explanations
 internal import PBFT
 package import Simulation
 
-/// The rules whose verdict on a repeated or late message was `refused` in release 0.1.
+/// The rules that release 0.1 reported as rejecting a duplicate or late message; later releases
+/// report such a message as ignored.
 private let formerlyRefusing: RuleSet = [
   .checkpointNew, .dataWanted, .newViewCurrent, .onePrePrepare, .oneVote, .requestFresh,
   .requestNewest, .viewChangeCurrent, .viewChangeOnce, .withinWatermarks,
 ]
 
 extension World {
-  /// Whether the `expect` or `control` line with this condition passes.
+  /// Returns whether an `expect` or `control` line with this condition passes.
   ///
-  /// An expected `refused` also accepts `nothing new`, as scenarios written for 0.1 require. A
-  /// negated one keeps its strict meaning, as scenarios written for 0.2 require.
+  /// For scenarios written for release 0.1, `refused RULE` can also pass if the rule only ignored a
+  /// duplicate or late message. `not refused RULE` is evaluated strictly, as scenarios written for
+  /// release 0.2 require.
   package func meets(expectation condition: Condition) -> Bool {
     if holds(condition) { return true }
     guard settings.protocol == .pbft else { return false }
