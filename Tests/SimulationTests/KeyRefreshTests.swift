@@ -29,7 +29,7 @@ import Testing
 
   private let write = Command.request(alice, .append(key: "x", value: "a"))
 
-  @Test mutating func `replicas refresh their keys ten seconds after first use and then stay idle`()
+  @Test mutating func `replicas refresh their MAC keys once, ten seconds after the keys are first used`()
     throws
   {
     try perform(.run(.seconds(30)), write, .run(.seconds(9)))
@@ -50,7 +50,7 @@ import Testing
   }
 
   @Test
-  mutating func `a restarted replica continues its key counter and learns the keys that it missed`()
+  mutating func `a restarted replica catches up on the MAC key refreshes that it missed`()
     throws
   {
     try perform(
@@ -60,14 +60,14 @@ import Testing
     #expect(history.world.holds(.executed(1, by: r3)))
   }
 
-  @Test mutating func `requests keep executing when key numbers wrap around`() throws {
+  @Test mutating func `requests keep executing when the numbering of MAC keys wraps around`() throws {
     try perform(.load(every: .milliseconds(900)), .run(.seconds(200)), .load(every: nil))
     try perform(.run(.seconds(30)))
     #expect(counters.allSatisfy { $0 > Authenticator.keyCount })
     #expect(history.world.replicas.allSatisfy { $0.view == v0 && $0.lastExecuted.number > 200 })
   }
 
-  @Test func `real and ideal MACs give the same run, also after a seek`() throws {
+  @Test func `real and simulated MACs give the same run, even after rewinding`() throws {
     let commands: [Command] = [
       write, .run(.milliseconds(170)), .fire(.replica(r2), .keyRefresh), .crash(r0),
       .request(bob, .get(key: "x")), .run(.seconds(8)), .restart(r0), .run(.seconds(8)),

@@ -40,7 +40,8 @@ func describe(_ input: Input) -> String {
   }
 }
 
-/// Reports the time to draw a frame, and to send it when a few cells or all cells have changed.
+/// Prints three timings: drawing a frame, sending a frame to the terminal when a few cells have
+/// changed, and sending a frame when all cells have changed.
 func benchmark(_ console: inout Console) -> QuitReason? {
   let size = console.size
   func frame(_ step: Int) -> CellBuffer {

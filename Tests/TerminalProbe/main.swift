@@ -1,5 +1,5 @@
 // A helper program that the Terminal tests run in a real terminal. It draws a fixed screen and logs
-// every input. Certain capital letters make it crash, exit or hang.
+// every input. Typing certain capital letters makes it crash, exit or hang.
 
 import Cells
 import Terminal

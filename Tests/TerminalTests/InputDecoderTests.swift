@@ -39,8 +39,9 @@ import Testing
     }
   }
 
+  // The bytes of the character arrive in two chunks, split at each possible position.
   @Test(arguments: ["é", "节", "😀", "R"])
-  func `a UTF-8 character is decoded wherever its bytes are split`(letter: Character) {
+  func `a UTF-8 character is decoded even if its bytes arrive in two chunks`(letter: Character) {
     let bytes = Array(String(letter).utf8)
     for splitIndex in 0...bytes.count {
       #expect(
@@ -53,7 +54,8 @@ import Testing
   @Test func `a high byte is a character in Latin-1, and invalid UTF-8 is ignored`() {
     #expect(inputs([0xE9], isLatin1: true) == [.key(.character("é"))])
     #expect(inputs([0xE9]).isEmpty)
-    // These are an overlong space, a lone surrogate, and a value above U+10FFFF.
+    // These invalid UTF-8 sequences are an overlong encoding of a space, a lone surrogate, and a
+    // value above U+10FFFF.
     #expect(inputs([0xC0, 0xA0], [0xED, 0xA0, 0x80], [0xF5, 0x80, 0x80, 0x80]).isEmpty)
   }
 
@@ -63,7 +65,7 @@ import Testing
     "\u{1B}Xstring\u{1B}\\", "\u{1B}[?62;1;4c", "\u{1B}[24;80R", "\u{1B}[?2026;2$y",
     "\u{1B}[I", "\u{1B}[O", "\u{1B}[8;24;80t", "\u{1B}[27;5;113~", "\u{1B}[113;5u",
   ])
-  func `terminal replies are not decoded as keys, wherever they are split`(reply: String) {
+  func `a terminal's reply to a query is not read as key presses, even if split in two`(reply: String) {
     let bytes = Array(reply.utf8)
     for splitIndex in 2...bytes.count {
       var decoder = InputDecoder()
@@ -79,7 +81,7 @@ import Testing
     ("rgb:f/f/f", true), ("rgb:fdfd/f6f6/e3e3", true), ("rgb:0000/2b2b/3636", false),
     ("rgba:ffff/ffff/ffff/8000", true), ("rgb:0000/ffff/0000", true), ("rgb:0/0/ffff", false),
   ])
-  func `a background-colour reply decodes as light or dark, wherever it is split`(
+  func `a background-colour reply decodes as light or dark, even if split in two`(
     colour: String, isLight: Bool
   ) {
     for end in ["\u{7}", "\u{1B}\\"] {
@@ -118,7 +120,7 @@ import Testing
     }
   }
 
-  @Test func `the background colour can be read ahead of keys that arrived earlier`() {
+  @Test func `a background-colour reply can be taken from the queue before earlier key presses`() {
     var decoder = InputDecoder()
     decoder.feed("ab\u{1B}]11;rgb:f/f/f\u{7}c".utf8)
     #expect(decoder.takeBackground() == .background(isLight: true))
@@ -150,7 +152,7 @@ import Testing
     #expect(decoder.takeInputs() == positions.map { .mouse(Mouse(buttons[$0.x % 5], at: $0)) })
   }
 
-  @Test func `a bracketed paste decodes as text, wherever it is split`() {
+  @Test func `a bracketed paste decodes as text, even if split in two`() {
     let bytes = Array("\u{1B}[200~quit\r节 \u{1B}[A1\u{1B}[201~q".utf8)
     for splitIndex in 0...bytes.count {
       var decoder = InputDecoder()

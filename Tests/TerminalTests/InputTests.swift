@@ -106,7 +106,7 @@ extension RealTerminal {
       try await terminal.eventually("the mouse is taken", mouseFlag) { $0 == "1" }
     }
 
-    @Test func `a wait that times out returns a tick`() async throws {
+    @Test func `waiting for input returns a tick event when the timeout expires`() async throws {
       let terminal = try await Probe.started()
 
       try terminal.press("t")

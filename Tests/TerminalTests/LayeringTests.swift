@@ -14,7 +14,8 @@ import TmuxSupport
     text.split { !$0.isLetter && !$0.isNumber && $0 != "_" }
   }
 
-  /// The function or variable with external linkage that a line defines, if any.
+  /// Returns the name of the non-static C function or variable that `line` defines, or nil if it
+  /// defines none.
   func definition(in line: Substring) -> Substring? {
     guard let first = line.first, first.isLetter || first == "_",
       !["static ", "typedef ", "enum "].contains(where: line.hasPrefix)

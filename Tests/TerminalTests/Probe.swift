@@ -4,7 +4,7 @@ import TmuxSupport
 enum Probe {
   static let path = builtProgram("TerminalProbe")
 
-  /// Starts the probe program in a new terminal and waits for its first frame.
+  /// Starts the `TerminalProbe` helper program in a new terminal, and waits for its first frame.
   static func started(
     columns: Int = 80, rows: Int = 24, environment: String = "", options: String = ""
   ) async throws -> Tmux {
@@ -16,7 +16,7 @@ enum Probe {
 }
 
 extension Tmux {
-  /// Types a command line that starts the probe.
+  /// Types a command line that starts the `TerminalProbe` helper program.
   func runProbe(_ options: String = "", prefix: String = "") throws {
     try run("clear; \(prefix) '\(Probe.path)' \(options)")
   }

@@ -9,12 +9,12 @@
     /// Tests cases that tmux cannot produce: invalid bytes, extreme window sizes and a terminal
     /// that reads no output.
     @Suite struct `A raw pseudo-terminal` {
-      /// The bytes that the probe program or the terminal driver treats as commands, such as quit
-      /// or suspend.
+      /// The bytes that the `TerminalProbe` helper program or the terminal driver treats as
+      /// commands, such as quit or suspend.
       private static let commandBytes = Set([3, 26, 28] + Array("qmMtAEFHOSTWX".utf8))
 
       @Test(arguments: ["C.UTF-8", "C"])
-      func `input recovers after any byte, alone or following a partial UTF-8 character`(
+      func `a key press is still decoded after any stray byte or partial UTF-8 character`(
         locale: String
       ) throws {
         let probe = try HeadlessProbe(locale: locale)
@@ -70,7 +70,9 @@
     }
   }
 
-  /// The probe program in a pseudo-terminal without a display; it logs the inputs that it decodes.
+  /// The `TerminalProbe` helper program, running in a pseudo-terminal without a display.
+  ///
+  /// The program logs each decoded input to a file.
   private final class HeadlessProbe {
     let terminal: PseudoTerminal
     private let folder: URL

@@ -75,7 +75,7 @@ extension RealTerminal {
       try await terminal.shows("$")
       let modes = try terminal.modes()
       let lineModes = try terminal.lineModes()
-      // On some systems a core dump would be written for each crash.
+      // Disable core dumps, which some systems would write for each crash.
       try terminal.runProbe(prefix: "ulimit -c 0; \(prefix)")
       try await terminal.shows("probe 80x24")
       #expect(try terminal.modes().hasPrefix("alternate 1 cursor 0 mouse 1"))
@@ -118,8 +118,9 @@ extension RealTerminal {
       "PROF", "SYS", "SEGV", "ABRT",
     ]
 
-    /// The program is suspended either by Ctrl-Z, which restores the terminal first, or by SIGSTOP,
-    /// which cannot.
+    /// The program is suspended by Ctrl-Z or by SIGSTOP.
+    ///
+    /// On Ctrl-Z it restores the terminal before it stops; on SIGSTOP it has no chance to.
     @Test(arguments: terminatingSignals, ["C-z", "STOP"])
     func `a signal ends a background program and leaves the terminal restored`(
       signal: String, suspendMethod: String
@@ -156,7 +157,7 @@ extension RealTerminal {
       }
     }
 
-    @Test func `a program resumed in the background waits until it is in the foreground`()
+    @Test func `a program resumed with bg takes over the terminal again after fg`()
       async throws
     {
       let terminal = try Tmux()
@@ -216,12 +217,12 @@ extension RealTerminal {
 
     @Test func `repeated Ctrl-C ends a hung program and restores the terminal`() async throws {
       let terminal = try Tmux()
-      // The trap lets the shell continue after Ctrl-C, and an extra Ctrl-C only prints another
-      // prompt.
+      // The shell's `trap` command lets the command line continue after Ctrl-C. Any extra Ctrl-C
+      // only prints another prompt.
       try terminal.run(#"trap : INT; clear; '\#(Probe.path)'; echo "left with $?""#)
       try await terminal.shows("probe 80x24")
       try terminal.press("H")
-      // The probe shows the H key and then hangs.
+      // The helper program displays the key press and then hangs on purpose.
       try await terminal.shows("key H")
 
       try await terminal.eventually(

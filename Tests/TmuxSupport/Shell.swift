@@ -2,8 +2,8 @@ import Foundation
 
 /// Runs a shell command and returns its exit status and its combined standard output and error.
 ///
-/// This avoids Foundation's `Process`, which on Linux treats a program as running while its
-/// children run. Starting tmux leaves a server running.
+/// Foundation's `Process` is unsuitable here. On Linux it treats a program as running until the
+/// program's children exit too, and tmux leaves a server process behind.
 public func runShell(_ line: String) throws -> (status: Int32, output: String) {
   guard let pipe = openPipe(line) else { throw POSIXError(.EAGAIN) }
   var output: [UInt8] = []
@@ -30,7 +30,8 @@ private func openPipe(_ line: String) -> UnsafeMutablePointer<FILE>? {
   return popen("{ \(line)\n} 2>&1 < /dev/null", "r")
 }
 
-/// Installs an empty handler for each signal that this process ignores, as it does under `nohup`.
+/// Installs an empty handler for each signal that this process ignores, such as SIGHUP under
+/// `nohup`.
 ///
 /// Child processes inherit ignored signals but not handlers. A test that sent an ignored signal to
 /// a child would wait forever.

@@ -2,12 +2,12 @@ internal import Foundation
 
 /// A real terminal, provided by tmux and running a shell, that a test can type into and read.
 ///
-/// It handles the same control sequences as other terminals. Its waits poll for an expected state
-/// instead of sleeping for a fixed time.
+/// tmux handles the same control sequences as other terminals. The methods that wait poll for an
+/// expected state instead of sleeping for a fixed time.
 public final class Tmux: Sendable {
-  /// The time limit for a wait, long enough for a busy machine.
+  /// The longest time to wait for an expected state, generous enough for a busy machine.
   ///
-  /// A passing test never reaches it.
+  /// A passing test never waits this long.
   public static let timeout = Duration.seconds(20)
 
   public static let isInstalled = (try? shell("command -v tmux")) != nil
@@ -47,7 +47,9 @@ public final class Tmux: Sendable {
   /// Types `text` literally, without interpreting key names.
   public func type(_ text: String) throws { try tmux("send-keys", "-l", text) }
 
-  /// Presses keys by tmux's names for them, all in one burst.
+  /// Presses the given keys in one burst.
+  ///
+  /// Keys are named as in tmux, such as `Enter` or `C-c`.
   public func press(_ keys: String...) throws { try tmux(["send-keys"] + keys) }
 
   /// Sends raw bytes to the program as terminal input.

@@ -172,8 +172,8 @@ extension Message {
     }
     explorer.explore(state)
 
-    // The other replicas are not simulated, only their messages, so committed-means-prepared cannot
-    // be checked.
+    // Only the messages of the other replicas are simulated, not their logs, so ignore the
+    // invariant that a committed request is prepared at f + 1 replicas.
     #expect(explorer.problems.subtracting(["committed-means-prepared"]).isEmpty)
     #expect(explorer.finalSummaries == [["R3 committed x1 a"]])
     #expect(explorer.stateCount == 64)

@@ -51,7 +51,7 @@ import Testing
   }
 
   @Test(arguments: [Rule.durableNewView, .durableCheckpoint, .durableExecuted])
-  func `losing a NEW-VIEW, checkpoint or execution in one restart is reported but safe`(rule: Rule)
+  func `a restart that loses a NEW-VIEW, checkpoint or executed request is still safe`(rule: Rule)
     throws
   {
     var withoutRule = try clusterAfterRestart(without: [rule])
@@ -123,7 +123,7 @@ import Testing
     #expect(withRule.world.violations.isEmpty)
   }
 
-  @Test func `a lost disk counts as a fault, so one Byzantine replica can then break agreement`()
+  @Test func `a lost disk plus a Byzantine primary exceeds f faults and breaks agreement`()
     throws
   {
     let testCluster = try runForgottenVote(without: [], amnesia: true)

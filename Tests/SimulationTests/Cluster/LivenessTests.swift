@@ -2,11 +2,12 @@ import PBFT
 import Simulation
 import Testing
 
-/// Regression schedules in which requests could wait forever, through a bug or a missing rule.
+/// Regression tests for schedules in which a bug or a missing rule could leave a request waiting
+/// forever.
 @Suite struct `Every pending request eventually executes (§4.5.2)` {
   @Test func `a stale client request starts no view-change timer`() throws {
     var testCluster = TestCluster()
-    // R3 hears of alice's first request only after her second has been executed there.
+    // R3 receives alice's first request again after it has executed her second request.
     try testCluster.request(alice, "a")
     try testCluster.run(until: .accepted(alice))
     try testCluster.request(alice, "b")
@@ -130,7 +131,7 @@ import Testing
     #expect(testCluster.world.replicas.allSatisfy { $0.view == v0 })
   }
 
-  @Test func `a backup forwards to the primary the COMMITs of silent or view-changing replicas`()
+  @Test func `a backup relays other replicas' COMMITs to a primary that missed them`()
     throws
   {
     var testCluster = TestCluster(clients: 2)

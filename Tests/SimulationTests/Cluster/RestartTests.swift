@@ -30,8 +30,8 @@ import Testing
           slot.phase(in: testCluster.world.settings),
           restoredSlot.phase(in: testCluster.world.settings)
         )
-        // A restart preserves the phase up to prepared. COMMITs short of a quorum may be lost and
-        // requested again.
+        // A pre-prepared or prepared request keeps its phase across a restart. COMMITs that did not
+        // yet form a quorum may be lost, and are requested again.
         #expect(phases.1 >= min(phases.0, .prepared) && restoredSlot.batch == slot.batch)
         #expect(
           restoredSlot.prepares.contains { $0.replica == original.id }

@@ -3,7 +3,7 @@ import Simulation
 import Testing
 
 @Suite struct `State transfer for a corrupted or lagging replica (§4.3)` {
-  @Test func `a replica with corrupted state replaces it by state transfer`()
+  @Test func `state transfer repairs a replica whose state is corrupted`()
     throws
   {
     var testCluster = TestCluster()
@@ -28,7 +28,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `a corrupted replica fetches a newer checkpoint if its target has been discarded`()
+  @Test func `a corrupted replica fetches a newer checkpoint if the others discarded the older one`()
     throws
   {
     var testCluster = TestCluster()
@@ -149,7 +149,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `forging state for a checkpoint that was never requested is a command error`() throws {
+  @Test func `the forge command rejects a state transfer that no replica has requested`() throws {
     var testCluster = TestCluster()
     #expect(throws: CommandError.self) {
       try testCluster.forge(r0, r3, .dataState(SequenceNumber(2)))
@@ -158,7 +158,7 @@ import Testing
 }
 
 extension TestCluster {
-  /// The CHECKPOINTs on their way to a replica.
+  /// Returns the CHECKPOINT messages that are in flight to `replica`.
   fileprivate func checkpoints(to replica: ReplicaID) -> [Envelope] {
     world.inFlight.filter { $0.message.kind == .checkpoint && $0.to == .replica(replica) }
   }
@@ -174,7 +174,8 @@ extension TestCluster {
     }
   }
 
-  /// The checkpoints whose state a replica asked for, in order.
+  /// Returns the sequence numbers of the checkpoints that `replica` tried to fetch, in the order of
+  /// its FETCH messages.
   fileprivate func checkpointsRequested(by replica: ReplicaID) -> [SequenceNumber] {
     traceEvents.compactMap {
       if case .send(_, .fetch(let fetch), .replica(replica), _, _) = $0.kind,

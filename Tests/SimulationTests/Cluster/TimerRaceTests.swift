@@ -16,7 +16,7 @@ import Testing
   }
 
   @Test(arguments: [4, 7])
-  func `timers spread by zero all fire at the latest deadline, in replica order`(
+  func `synchronised view-change timers all fire at the latest of their deadlines`(
     replicas: Int
   ) throws {
     let cluster = try #require(Cluster(replicaCount: replicas))
@@ -37,7 +37,7 @@ import Testing
   }
 
   @Test(arguments: [4, 7])
-  func `staggered timers fire at the given interval, and f + 1 timeouts make the rest join`(
+  func `with staggered timers, the first f + 1 timeouts make the other backups change view`(
     replicas: Int
   ) throws {
     let cluster = try #require(Cluster(replicaCount: replicas))
@@ -65,7 +65,7 @@ import Testing
     try testCluster.expectViewOne(cluster)
   }
 
-  @Test func `spreading timers emits events only for timers whose deadline changes`()
+  @Test func `staggering the timers emits events only for timers whose deadline changes`()
     throws
   {
     var testCluster = try clusterWithRunningTimers()
@@ -85,7 +85,7 @@ import Testing
       timerEvents == [r1, r2].map { .timerSet(.replica($0), .viewChange, for: timers[2].due) })
   }
 
-  @Test func `spreading timers gives a replica and its twin the same deadline`() throws {
+  @Test func `staggering the timers gives both copies of a duplicated replica the same deadline`() throws {
     var testCluster = try clusterWithRunningTimers()
     try testCluster.perform(.twin(r3, []))
     try testCluster.perform(.spreadTimers(by: .milliseconds(300)))
@@ -100,7 +100,7 @@ import Testing
     }
   }
 
-  @Test func `spreading timers is rejected unless at least two are running`() throws {
+  @Test func `staggering view-change timers is rejected unless at least two are running`() throws {
     var testCluster = TestCluster(latency: 10...90)
     #expect(
       testCluster.rejection(of: .spreadTimers(by: .seconds(0)))?.reason
@@ -121,7 +121,7 @@ import Testing
         == "only R3's view-change timer is running")
   }
 
-  @Test func `spreading timers is deterministic and is undone by seeking back`() throws {
+  @Test func `synchronising the timers is deterministic, and rewinding the history undoes it`() throws {
     var first = try clusterWithRunningTimers()
     let step = first.history.step
     let before = first.world
@@ -147,7 +147,7 @@ extension TestCluster {
     }
   }
 
-  /// The view-change timers that have run out, in order.
+  /// The view-change timers that have fired, earliest first.
   fileprivate var firedTimers: [(replica: ReplicaID, time: Instant)] {
     traceEvents.compactMap {
       if case .timerFired(.replica(let replica), .viewChange) = $0.kind {

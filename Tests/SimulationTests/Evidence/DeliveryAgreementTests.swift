@@ -26,7 +26,7 @@ import Testing
         for copy in row.copies {
           var outcome = DeliveryOutcome()
           ladder.applyEvents(for: copy, of: row, upTo: history.step, to: &outcome)
-          // Exports draw no arrow for a copy that never left its sender.
+          // Exported diagrams have no arrow for a message that its sender withheld.
           guard outcome.category.isFinal, outcome.category != .withheld else { continue }
           #expect(
             export.states(of: copy.id).last?.arrow.status == outcome.state.latestStatus,

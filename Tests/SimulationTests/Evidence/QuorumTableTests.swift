@@ -20,7 +20,7 @@ import Testing
     }
   }
 
-  @Test func `archived votes and message costs match the full trace on every branch`()
+  @Test func `incrementally tracked votes and message counts match the full trace on every branch`()
     throws
   {
     for seed in Seeds.part(0, of: 1, outOf: 6) {
@@ -48,7 +48,8 @@ import Testing
     }
   }
 
-  /// Checks each request's tracked cost against a direct count of the messages sent.
+  /// Checks the tracker's message counts for each request against a direct count of the send
+  /// events.
   private func checkCosts(
     _ costTracker: MessageCostTracker, _ allEvents: [TraceEvent], _ history: History, _ seed: UInt64
   ) {
@@ -91,7 +92,7 @@ import Testing
   }
 
   @Test(arguments: [4, 7, 13])
-  func `a fault-free request costs the number of messages that the paper's protocol sends`(
+  func `without faults, a request takes as many messages as the paper's protocol specifies`(
     _ count: Int
   ) throws {
     let cluster = try #require(Cluster(replicaCount: count))
@@ -264,8 +265,8 @@ struct RandomQuorumRun {
     {
       return "reaches 2f, and is not prepared"
     }
-    // Skip faulty replicas: their logs hold the votes that the honest code produced, not the votes
-    // actually sent.
+    // Skip faulty replicas. A faulty replica's log holds the votes that it would have sent if it
+    // were correct, not the votes that it really sent.
     guard reference.isModelled(replica.id), !history.world.isFaulty(replica.id) else { return nil }
     for block in blocks {
       for sender in history.world.cluster.replicas {

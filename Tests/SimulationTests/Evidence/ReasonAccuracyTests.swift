@@ -6,11 +6,13 @@ import SeedSupport
 import Simulation
 import Testing
 
-/// Checks each fact in a wait explanation against the replicas' state, independently of the code
-/// that builds explanations.
-@Suite struct `Wait explanations under reconfiguration, VR and Multi-Paxos` {
+/// Tests the explanations of why a request or replica is waiting.
+///
+/// Each stated fact is checked against the replicas' state, independently of the code that builds
+/// the explanations.
+@Suite struct `Explaining why requests wait, with reconfiguration, VR and Multi-Paxos` {
   @Test(arguments: FaultyCluster.allCases)
-  func `every fact in a wait explanation is true of the cluster's state`(cluster: FaultyCluster) {
+  func `an explanation of why a request is waiting states only true facts`(cluster: FaultyCluster) {
     var topics: Set<Reason.Topic> = []
     // With seed 302 a faulty replica is the first to execute a request.
     for seed in Seeds.part(0, of: 1, outOf: 120) + [302] {

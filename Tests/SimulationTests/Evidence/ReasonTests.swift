@@ -7,14 +7,14 @@ import SeedSupport
 import Simulation
 import Testing
 
-/// Checks in random runs that every wait has an explanation, that the explanation suggests a
-/// remedy, and that the remedies end the wait.
-@Suite struct `Wait explanations in random runs` {
+/// Checks in random runs that the program can explain why each request is waiting, and that the
+/// commands which the explanation suggests (its remedies) let the request complete.
+@Suite struct `Explaining why requests wait in random runs` {
   static let parts = 4
   static let seedCount = 96
 
   @Test(arguments: 0..<parts)
-  func `every pending request and every unreached phase has an explanation`(part: Int) {
+  func `every pending request, and every phase not yet reached, has a stated cause`(part: Int) {
     var reasonCount = 0
     for seed in Seeds.part(part, of: Self.parts, outOf: Self.seedCount) {
       var walk = RandomWalk(seed: seed)
@@ -26,7 +26,7 @@ import Testing
     #expect(reasonCount > 0 || Seeds.fromEnvironment != nil)
   }
 
-  @Test func `under reconfiguration, every wait has an explanation whose remedies end it`() {
+  @Test func `with reconfiguration, the suggested commands unblock every waiting request`() {
     var stalledRuns = 0
     for seed in Seeds.part(0, of: 1, outOf: 60) {
       var world = FaultyCluster.reconfigured.world(seed: seed)
@@ -45,8 +45,8 @@ import Testing
     #expect(stalledRuns > 20 || Seeds.fromEnvironment != nil)
   }
 
-  /// Checks the explanation of every pending request, and of every unreached phase of every slot at
-  /// every replica.
+  /// Checks the explanations of why each request is pending, and of why each replica has not
+  /// reached a phase at a sequence number.
   ///
   /// Returns the number of explanations checked.
   private func checkAllReasons(_ world: World, _ seed: UInt64) -> Int {
@@ -90,7 +90,7 @@ import Testing
   }
 
   @Test(arguments: [ReplicationProtocol.vr, .paxos])
-  func `in VR and Multi-Paxos, every wait has an explanation whose remedies end it`(
+  func `in VR and Multi-Paxos, the suggested commands unblock every waiting request`(
     replicationProtocol: ReplicationProtocol
   ) {
     var stalledRuns = 0
@@ -132,7 +132,7 @@ import Testing
   private func size(_ reason: Reason) -> Int { 1 + reason.causes.map(size).reduce(0, +) }
 
   @Test(arguments: 0..<parts)
-  func `applying the suggested remedies completes every correct client's request`(part: Int) {
+  func `the commands suggested for a waiting request let every correct client finish`(part: Int) {
     var stalledRuns = 0
     for seed in Seeds.part(part, of: Self.parts, outOf: Self.seedCount) {
       var walk = RandomWalk(seed: seed)
@@ -152,7 +152,10 @@ import Testing
     #expect(stalledRuns > 0 || Seeds.fromEnvironment != nil)
   }
 
-  /// Applies the suggested remedies, advancing time in between, and returns the commands applied.
+  /// Performs the commands that are suggested for unblocking the pending requests, advancing time
+  /// between rounds.
+  ///
+  /// Returns the commands performed.
   ///
   /// The limit is twelve commands times the number of replicas.
   private func applyRemedies(_ world: inout World, untilAnswered pendingRequests: [Request])
@@ -168,7 +171,8 @@ import Testing
       for (index, remedy) in remedies.enumerated()
       where applied.count < maxCommands && !remedies[..<index].contains(remedy) {
         switch remedy {
-        // Byzantine replicas stay Byzantine, because the cluster must tolerate up to f of them.
+        // Skip the `honest` command, which repairs a Byzantine replica, because the cluster must
+        // tolerate up to f such replicas. Time and timers are handled below.
         case .run, .honest, .fire: continue
         default: if (try? world.perform(remedy)) != nil { applied.append(remedy) }
         }

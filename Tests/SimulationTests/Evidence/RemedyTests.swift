@@ -7,13 +7,15 @@ import SeedSupport
 import Simulation
 import Testing
 
-/// Applying a remedy that an explanation suggests must change that explanation or end the wait.
-@Suite struct `Suggested remedies` {
+/// Tests the commands (remedies) that are suggested when a request or replica is waiting.
+///
+/// Each command must end the wait or change its explanation.
+@Suite struct `Commands suggested for unblocking a request` {
   static let parts = 4
   static let seedCount = 64
 
   @Test(arguments: 0..<parts)
-  func `every suggested remedy can be applied and changes the explanation`(part: Int) {
+  func `each command suggested for a blocked request changes or removes the reason it waits`(part: Int) {
     var remedyCount = 0
     for seed in Seeds.part(part, of: Self.parts, outOf: Self.seedCount) {
       var walk = RandomWalk(seed: seed)
@@ -26,7 +28,7 @@ import Testing
   }
 
   @Test(arguments: FaultyCluster.allCases)
-  func `remedies change the explanation under reconfiguration, VR and Multi-Paxos`(
+  func `suggested fixes for a wait have an effect with reconfiguration, VR and Multi-Paxos`(
     cluster: FaultyCluster
   ) {
     // With seed 185 two VR replicas recover at once.
@@ -57,9 +59,10 @@ import Testing
     return remedyCount
   }
 
-  /// Applies each remedy to a copy of the simulation and checks that the explanation changes.
+  /// Performs each suggested command on its own copy of the simulation, and checks that the result
+  /// of `explain` changes.
   ///
-  /// Returns the number of remedies.
+  /// Returns the number of commands.
   private func checkRemedies(
     _ remedies: [Command], in world: World, _ question: String, _ seed: UInt64,
     explain: (World) -> Reason?

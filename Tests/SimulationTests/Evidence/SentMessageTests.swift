@@ -20,7 +20,9 @@ import Testing
     return (history, allEvents)
   }
 
-  /// Returns the events of the message copy `id`, found by scanning the whole trace.
+  /// Scans the whole trace and returns the events of message `id`.
+  ///
+  /// Each recipient's copy of a multicast has its own ID.
   private func referenceEvents(_ id: Int, _ allEvents: [TraceEvent]) -> [TraceEvent] {
     var found: [TraceEvent] = []
     var buffered: (message: Message, to: Principal, isTwin: Bool)?
@@ -50,7 +52,7 @@ import Testing
   }
 
   @Test(arguments: Seeds.part(0, of: 1, outOf: 12))
-  func `the events of each message copy match a scan of the whole trace`(_ seed: UInt64) {
+  func `looking up a message by ID gives the same events as scanning the whole trace`(_ seed: UInt64) {
     var (history, allEvents) = randomHistory(seed, rounds: 60)
     let total = history.world.copiesSent
     for id in stride(from: 1 + Int(seed % 3), through: total, by: max(total / 150, 1)) {
@@ -80,7 +82,7 @@ import Testing
   }
 
   @Test(arguments: Seeds.part(0, of: 1, outOf: 12))
-  func `a sent message groups the copies for all its recipients, even if they differ`(
+  func `looking up a multicast finds every recipient's copy, even if the copies differ`(
     _ seed: UInt64
   ) {
     let (history, allEvents) = randomHistory(seed, rounds: 50)
@@ -141,7 +143,7 @@ import Testing
     let middle = history.world.copiesSent
     #expect(history.stepOfSending(middle + 1).map { $0 > 5_000 } == true)
     #expect(history.sentMessage(of: middle)?.copy(middle)?.traceEvents.isEmpty == false)
-    // On a new branch, the same IDs refer to different message copies.
+    // On a new branch, the same IDs refer to different messages.
     try history.perform(.crash(ReplicaID(3)))
     while history.step < 9_000 { try history.perform(.run(.seconds(2))) }
     let branchEvents = Array(history.traceEvents(in: 1...history.end).joined())

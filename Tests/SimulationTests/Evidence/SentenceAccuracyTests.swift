@@ -80,10 +80,11 @@ import Testing
   }
 }
 
-/// A pattern for one kind of phrase, and a check that returns what is wrong with its numbers, or
-/// nil.
+/// A regular expression for one kind of phrase, with a check of the numbers in that phrase.
+///
+/// The check returns a description of the error, or nil if the numbers are correct.
 private struct PhraseCheck {
-  /// A regular expression.
+  /// The regular expression whose capture groups are passed to `findProblem`.
   let pattern: String
   let findProblem: ([String]) -> String?
 
@@ -100,7 +101,7 @@ private struct PhraseCheck {
 private final class RegexCache {
   private var compiled: [String: Regex<AnyRegexOutput>] = [:]
 
-  /// - Precondition: The pattern is a regular expression.
+  /// Returns the compiled form of `pattern`, which must be a valid regular expression.
   subscript(pattern: String) -> Regex<AnyRegexOutput> {
     if let regex = compiled[pattern] { return regex }
     guard let regex = try? Regex(pattern) else { preconditionFailure("no pattern: \(pattern)") }

@@ -8,8 +8,11 @@ import Testing
 
 @testable import CrashTolerant
 
-/// Checks the prediction in the "Waiting for" line against the events that actually follow,
-/// independently of the state that the forecast measures.
+/// Tests the on-screen "Waiting for" line, which predicts the next event that helps a waiting
+/// request.
+///
+/// The prediction is compared with the events that really follow, independently of how the forecast
+/// measures progress.
 @Suite struct `The event predicted by the "Waiting for" line` {
   private func makeWorld(_ kind: Int, seed: UInt64) -> World {
     guard kind == 3 else { return FaultyCluster.allCases[kind].world(seed: seed) }
@@ -19,7 +22,7 @@ import Testing
   }
 
   @Test(arguments: 0..<4)
-  func `the "Waiting for" line names the first event that makes progress`(kind: Int) throws {
+  func `the "Waiting for" line names the next event that helps the waiting request`(kind: Int) throws {
     var (withPrediction, withoutPrediction) = (0, 0)
     for seed in Seeds.part(0, of: 1, outOf: 80) {
       var world = makeWorld(kind, seed: seed)
@@ -42,7 +45,7 @@ import Testing
           }
         } else {
           withoutPrediction += 1
-          // If the wait cannot complete, the line gives the cause instead of an event.
+          // If the request is blocked, the line may state the cause instead of predicting an event.
           if let expectedEnding, !line.contains("blocked by"), !line.contains("too few") {
             fail("\(line), but \(expectedEnding) (\(subject))", seed)
           }
@@ -150,7 +153,8 @@ import Testing
         before.viewstamped(id)?.doViewChanges.map(\.replica)
         ?? before.paxos(id)?.promises.map(\.replica)
       let senders = before.viewStatus(of: id)?.view == view ? receivedFrom ?? [] : []
-      // With enough START-VIEW-CHANGEs, the new primary counts its own log.
+      // In VR, once the new primary has enough START-VIEW-CHANGE messages, its own log counts
+      // towards the view-change quorum.
       if message.kind == .startViewChange {
         return result.rule == .twoExchanges && result.verdict == .accepted && !senders.contains(id)
       }

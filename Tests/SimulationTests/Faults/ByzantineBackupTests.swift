@@ -86,7 +86,7 @@ import Testing
     #expect(testCluster.replicas(thatTriggered: .join).isEmpty)
   }
 
-  @Test func `replicas join the smallest view that f + 1 VIEW-CHANGEs ask for`() throws {
+  @Test func `when f + 1 replicas ask for later views, the others join the smallest of those views`() throws {
     var testCluster = TestCluster()
     try testCluster.misbehave(r3, .askForView, .view(View(9)))
     try testCluster.run(100)

@@ -45,7 +45,8 @@ import Testing
     #expect(testCluster.discardCount(.withinWatermarks, by: r2) >= 1)
     #expect(testCluster.executed(by: r2).count == 4)
 
-    // R2 receives the stable checkpoint's certificate in the next answer to its STATUS message.
+    // R2 reports its progress in a STATUS message, and another replica answers with the certificate
+    // of the stable checkpoint.
     try testCluster.run(until: .stable(SequenceNumber(4), .replica(r2)))
     try testCluster.run(until: .executed(5, by: r2))
     #expect(testCluster.replica(r2).state.store == testCluster.replica(r0).state.store)
@@ -54,7 +55,7 @@ import Testing
 
   /// Returns a cluster in which R2 has missed sequence numbers 1 to 6 and needs a state transfer.
   ///
-  /// Unless `faultVariant` is nil, `byzantine` offers bogus state.
+  /// If `faultVariant` is given, `byzantineReplica` offers a false state.
   private func clusterWithLaggingR2(_ faultVariant: String?, at byzantine: ReplicaID) throws
     -> TestCluster
   {

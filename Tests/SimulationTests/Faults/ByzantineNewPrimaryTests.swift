@@ -94,8 +94,8 @@ import Testing
     var testCluster = try clusterInViewChange(.withhold, .message(.newView), to: [r0, r3])
     try testCluster.run(500)
     #expect(testCluster.replicas(thatEnteredView: 1).filter { $0 != r1 } == [r2])
-    // The NEW-VIEW is signed by R1, so R2 can forward it in answer to the other replicas' STATUS
-    // messages.
+    // The NEW-VIEW is signed by R1, so R2 can forward it to R0 and R3 when their STATUS messages
+    // show that they lack it.
     try testCluster.run(until: .and(.executed(1), .accepted(alice)))
     #expect(Set(testCluster.replicas(thatEnteredView: 1)) == [r0, r1, r2, r3])
     #expect(testCluster.replicas(thatTriggered: .timeout).filter { $0 == r0 }.count == 1)
@@ -103,7 +103,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `a backup that is alone in view 1 follows f + 1 VIEW-CHANGEs into view 2`() throws {
+  @Test func `the only backup to enter view 1 moves to view 2 when f + 1 replicas ask for view 2`() throws {
     var testCluster = try clusterInViewChange(.withhold, .message(.newView), to: [r0, r3])
     try testCluster.run(190)
     try testCluster.perform(.cut(LinkPattern(from: .replica(r2), to: nil)))
@@ -158,7 +158,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `an even split between two NEW-VIEWs delays the commit but preserves agreement`()
+  @Test func `replicas split evenly between two NEW-VIEWs commit late but still agree`()
     throws
   {
     var testCluster = try clusterWithTwoNewViews(to: [r2, r3])

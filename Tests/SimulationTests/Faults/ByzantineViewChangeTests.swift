@@ -59,8 +59,9 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  /// The false checkpoint comes either from one forged VIEW-CHANGE or from a fault that alters each
-  /// VIEW-CHANGE of R2.
+  /// If `usesForgeCommand` is true, the test forges one VIEW-CHANGE with the false checkpoint.
+  ///
+  /// Otherwise R2 gets a fault that adds a false checkpoint to each VIEW-CHANGE it sends.
   @Test(arguments: [true, false])
   func `a VIEW-CHANGE with a forged checkpoint certificate is rejected`(isForged: Bool) throws {
     var testCluster = try clusterExecutedOnlyAtR3()

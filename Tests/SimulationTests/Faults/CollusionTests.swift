@@ -64,7 +64,7 @@ import Testing
     #expect(!hasVoted)
   }
 
-  @Test func `a replica can collude only with a partner that equivocates independently`() throws {
+  @Test func `collusion requires a partner that equivocates and is not itself an accomplice`() throws {
     var cluster = TestCluster()
     #expect(
       cluster.world.validationError(for: .equivocate(r1, Equivocation(with: r0)))?.help

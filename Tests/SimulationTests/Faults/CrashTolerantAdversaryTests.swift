@@ -8,10 +8,10 @@ import Testing
     FaultKind.all(in: replicationProtocol).map { (replicationProtocol, $0) }
   }
 
-  /// Returns the messages that `byzantine` sends with the fault `kind`, or with no fault if `kind`
-  /// is nil.
+  /// Returns the messages that `byzantineReplica` sends with the fault `kind`, or with no fault if
+  /// `kind` is nil.
   ///
-  /// Unless R0 is the Byzantine replica, it crashes to force a view change.
+  /// If the Byzantine replica is not R0, then R0 is crashed to force a view change.
   private static func sentMessages(
     in replicationProtocol: ReplicationProtocol, by byzantine: ReplicaID, _ kind: FaultKind?
   ) throws -> [Message] {
@@ -44,7 +44,8 @@ import Testing
   func `every fault changes the messages that a VR or Multi-Paxos replica sends`(
     replicationProtocol: ReplicationProtocol, kind: FaultKind
   ) throws {
-    // The manual fault has no effect without user input.
+    // The `byHand` fault only lets the user alter a replica's messages manually, so it changes
+    // nothing by itself.
     guard kind != .byHand else { return }
     let differs = try [0, 1, 2].map(ReplicaID.init).contains { byzantine in
       try Self.sentMessages(in: replicationProtocol, by: byzantine, kind)

@@ -4,7 +4,8 @@ import Search
 @testable import Simulation
 import Testing
 
-/// VR and Multi-Paxos replicas validate little, but no message may make them trap.
+/// Tests that no message makes a VR or Multi-Paxos replica trap, although these replicas validate
+/// their input only lightly.
 @Suite struct `Fuzzing VR and Multi-Paxos replicas` {
   @Test(arguments: [ReplicationProtocol.vr, .paxos])
   func `a fuzzed VR or Multi-Paxos replica never traps or executes beyond its log`(
@@ -17,8 +18,8 @@ import Testing
           settings: Settings(of: replicationProtocol), seed: seed, clientCount: 2, scheme: .ideal))
       _ = try world.perform(.load(every: .milliseconds(200)))
       _ = try world.perform(.run(.seconds(1)))
-      // The fuzzer picks sequence numbers and views that are either close to those of a PBFT
-      // cluster or extreme.
+      // The fuzzer needs a PBFT cluster as a template. It picks sequence numbers and views that are
+      // either close to that cluster's or extreme.
       var fuzzer = Fuzzer(TestCluster().world, as: r1, RandomSource(seed))
       for _ in 0..<150 {
         let message = fuzzer.crashTolerantMessage()

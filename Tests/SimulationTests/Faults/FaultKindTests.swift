@@ -33,7 +33,7 @@ import Testing
     #expect(Set(FaultKind.allCases.map(\.title)).count == FaultKind.allCases.count)
   }
 
-  @Test func `a replica can have several faults, and the honest command clears them all`() throws {
+  @Test func `a replica can have several faults, and the "honest" command clears them all`() throws {
     var testCluster = TestCluster()
     try testCluster.misbehave(r3, .lieToClients)
     try testCluster.misbehave(r3, .withhold, .message(.prepare), to: [r1])
@@ -163,7 +163,7 @@ import Testing
     }
   }
 
-  @Test func `a fault that needs a primary reports the view in which it will start`() {
+  @Test func `a primary-only fault given to a backup reports the view in which it takes effect`() {
     let world = TestCluster().world
     #expect(
       FaultKind.skipNumber.deferralReason(for: r2, in: world)
@@ -175,7 +175,7 @@ import Testing
         == "the fault starts when R0 becomes the primary of a new view (view 4 at the earliest)")
   }
 
-  @Test func `an equivocation plan is rejected for a backup or for an executed request`() throws {
+  @Test func `conflicting proposals cannot be scripted for a backup or for an executed request`() throws {
     var testCluster = TestCluster()
     let plan = Equivocation(shares: [.init(request(alice), [r1]), .init(request(bob), [r3])])
     #expect(
@@ -194,7 +194,7 @@ import Testing
     try testCluster.perform(.equivocate(r2, Equivocation()))
   }
 
-  @Test func `a forged message needs an existing sender and recipient and makes the sender faulty`()
+  @Test func `forging a message requires a real sender and recipient, and marks the sender faulty`()
     throws
   {
     var testCluster = TestCluster()
@@ -218,7 +218,7 @@ import Testing
     #expect(testCluster.discardCount(.knownSender, by: r2) == 1)
   }
 
-  @Test func `faults that need a primary respect a shuffled order of primaries`() throws {
+  @Test func `primary-only faults start in the right view when the order of primaries is shuffled`() throws {
     for seed in UInt64(1)...8 {
       let settings = Settings(primaries: .permuted(seed: seed))
       let world = World(

@@ -53,7 +53,7 @@ import Testing
     try expectHarmless(&testCluster)
   }
 
-  @Test func `without relaying, a request sent to one backup only makes that backup time out`()
+  @Test func `without relaying, a backup that is the sole recipient of a request times out`()
     throws
   {
     var testCluster = try testCluster(.onlyTo(r2), rulesOff: [.relayRequest])

@@ -71,8 +71,8 @@ import Testing
   }
 
   @Test func `three backup timeouts replace a silent primary, with nothing to re-propose`() throws {
-    // The latency exceeds the gap between the backups' deadlines, so each backup times out before
-    // it could join the others.
+    // Messages take longer than the gap between the backups' deadlines, so each backup times out
+    // before any other backup's VIEW-CHANGE arrives.
     var testCluster = TestCluster(latency: 120...120)
     try testCluster.perform(.silence(r0))
     try testCluster.request(alice, "a")

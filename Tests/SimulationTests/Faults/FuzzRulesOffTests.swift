@@ -82,7 +82,7 @@ import Testing
     [Rule.newViewQuorum], [.newViewQuorum, .withinWatermarks], [.newViewQuorum, .newViewComputed],
     [.newViewQuorum, .newViewComputed, .nullRequest, .highestView],
   ])
-  func `an unchecked NEW-VIEW with extreme sequence numbers keeps the log bounded`(rules: [Rule])
+  func `with NEW-VIEW checks off, extreme sequence numbers do not make the log unbounded`(rules: [Rule])
     throws
   {
     var (world, fuzzers) = try worldWithOnlyR0Correct(
@@ -118,7 +118,7 @@ import Testing
     #expect(world.replicas[0].low >= .zero)
   }
 
-  @Test func `a replica discards the invalid padding in a checkpoint certificate`() throws {
+  @Test func `a replica discards invalid extra CHECKPOINTs in a checkpoint certificate`() throws {
     var testCluster = TestCluster()
     try testCluster.isolate(r3)
     for text in ["a", "b"] { try testCluster.request(alice, text) }

@@ -63,7 +63,7 @@ import Testing
     }
     var world = testCluster.world
     var traceEvents: [TraceEvent] = []
-    // This is the highest view number of epoch 0.
+    // This is the highest view number that is possible before any membership change (in epoch 0).
     let highest = View(1 << 40 - 1)
     for byzantine in [r1, r2, r3] {
       let viewChange = ViewChange(

@@ -3,7 +3,7 @@ import Simulation
 import Testing
 
 @Suite struct `A flood of messages for higher and higher views` {
-  @Test func `a flood of VIEW-CHANGEs uses bounded memory and keeps the one for the next view`()
+  @Test func `of a flood of VIEW-CHANGEs, only those for the next and the highest view are stored`()
     throws
   {
     var settings = Settings()

@@ -7,7 +7,7 @@ import Testing
 @Suite struct `Faults with MACs, tentative execution and fast reads` {
   private static let optimisations = "tentative=on reads=fast digest-replies=on"
 
-  /// Plays a scenario, checks its `expect` lines and the invariants, and returns what was sent.
+  /// Plays a scenario, checks its `expect` lines and the invariants, and returns all messages sent.
   @discardableResult
   private func play(_ settings: String, _ lines: String, isSafe: Bool = true) throws -> [Message] {
     let text = "world latency=60ms scheme=ideal \(settings)\n\(lines)"
@@ -28,7 +28,7 @@ import Testing
   }
 
   @Test(arguments: ["auth=macs", "auth=macs requests=signed \(optimisations)", optimisations])
-  func `no fault of one replica stops writes, reads or a view change`(settings: String) throws {
+  func `writes, reads and view changes complete despite any fault at a single replica`(settings: String) throws {
     let world = try world(settings)
     for kind in FaultKind.all(under: world.settings) {
       let fault = kind.suggestion(for: kind.role == .primary ? r0 : r1, in: world).text
@@ -69,7 +69,7 @@ import Testing
   }
 
   @Test(arguments: ["ideal", "ed25519"])
-  func `every copy of a message has the same invalid MACs`(scheme: String) throws {
+  func `every recipient of a multicast gets the same authenticator, including its bad MACs`(scheme: String) throws {
     var world = try world("auth=macs scheme=\(scheme) latency=60ms")
     let target = FaultTarget(to: [.replica(r2), .client(alice)])
     _ = try world.perform(.misbehave(r0, FaultSpecification(.badMAC, target: target)))
@@ -85,7 +85,7 @@ import Testing
   }
 
   @Test(arguments: [false, true])
-  func `a false prepared claim breaks safety only with f + 1 Byzantine replicas`(
+  func `falsely reporting a request as prepared breaks safety only with f + 1 faulty replicas`(
     hasAccomplice: Bool
   ) throws {
     try play(
@@ -128,7 +128,7 @@ import Testing
       """)
   }
 
-  @Test func `the alter command can change a prepared claim in a VIEW-CHANGE`() throws {
+  @Test func `the alter command can change an entry of the prepared set P in a VIEW-CHANGE`() throws {
     try play(
       "auth=macs",
       """
@@ -139,7 +139,7 @@ import Testing
   }
 
   @Test(arguments: ["misbehave R1 wrong-votes to R3", "forge R1>R3 DECIDED n1 null"])
-  func `one false DECIDED message does not make a lagging replica execute the wrong batch`(
+  func `a lagging replica ignores one peer's false report of what has committed`(
     fault: String
   ) throws {
     let sent = try play(
@@ -151,7 +151,7 @@ import Testing
     #expect(sent.contains { $0.kind == .decided && $0.digest == Batch.null.digest })
   }
 
-  @Test func `a falsified reply keeps its digest form and its tentative or read-only kind`() throws
+  @Test func `a falsified reply has the same format and kind as the correct reply`() throws
   {
     let sent = try play(
       Self.optimisations,
@@ -176,7 +176,7 @@ import Testing
       """)
   }
 
-  @Test func `seven replicas tolerate a twin and a replica with false claims and MACs`() throws {
+  @Test func `seven replicas using MACs tolerate one duplicated replica and one that lies`() throws {
     try play(
       "n=7 auth=macs key-refresh=1s \(Self.optimisations)",
       """

@@ -3,7 +3,7 @@ import Simulation
 import Testing
 
 @Suite struct `A primary that withholds, censors or delays (§4.2, §4.4)` {
-  @Test func `a backup denied PRE-PREPAREs catches up by state transfer without a view change`()
+  @Test func `a backup that gets no PRE-PREPAREs catches up by state transfer, with no view change`()
     throws
   {
     var testCluster = TestCluster(clientTimeout: .seconds(10))

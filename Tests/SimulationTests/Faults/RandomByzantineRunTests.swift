@@ -10,7 +10,7 @@ import Testing
   static let seedCount = 640
 
   @Test(arguments: 0..<parts)
-  func `f Byzantine replicas break no invariant, and requests finish once they fall silent`(
+  func `f Byzantine replicas break no invariant, and requests finish after the attack ends`(
     part: Int
   ) {
     var executions = 0

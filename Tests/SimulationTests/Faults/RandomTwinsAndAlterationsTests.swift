@@ -4,7 +4,7 @@ import SeedSupport
 import Simulation
 import Testing
 
-@Suite struct `Random runs with twin replicas, faulty clients and altered messages` {
+@Suite struct `Random runs with a duplicated replica, a faulty client and altered messages` {
   private static let parts = 4
   private static let runs = 80
 
@@ -48,7 +48,8 @@ import Testing
       let groupIndex = randomSource.below(3)
       if groupIndex < 2 { groups[groupIndex].append(.client(client.id)) }
     }
-    // If either group is empty, create the twin without groups.
+    // Each group lists the peers of one copy of the duplicated replica. If either group is empty,
+    // use no groups, so that both copies reach every peer.
     if groups.contains([]) { groups = [] }
     _ = try world.perform(.twin(faulty, groups))
     let clientFault = randomSource.element(of: [

@@ -3,10 +3,10 @@ import Testing
 
 @testable import Simulation
 
-@Suite struct `Changing which peers each copy of a twinned replica reaches` {
+@Suite struct `Changing which peers each copy of a duplicated replica (a twin) can reach` {
   private let settings = "latency=60ms scheme=ideal clients=2"
 
-  @Test func `changing a twin's groups preserves the state and timers of both copies`() throws {
+  @Test func `the two copies of a duplicated replica keep their state when they swap peers`() throws {
     var harness = try ScenarioHarness(
       settings,
       """
@@ -22,7 +22,7 @@ import Testing
     #expect(harness.world.replicas[3] == first && harness.world.twin(of: ReplicaID(3)) == second)
     #expect(harness.world.pendingTimers == timers && harness.world.faultCount == 1)
 
-    // After the swap, R0 and R2 reach the first copy of R3.
+    // The two copies of R3 have swapped peers, so R0 and R2 reach the first copy.
     try harness.play("request bob append x b\nrun until bob/1 accepted within 60s\nrun 200ms")
     #expect(harness.world.replicas[3].log.slots.contains { !$0.commits.isEmpty })
     #expect(harness.world.violations.isEmpty)
@@ -30,7 +30,7 @@ import Testing
     #expect(harness.world.twin(of: ReplicaID(3)) != nil)
   }
 
-  @Test func `a link fault can target one twin copy and is removed with that copy`() throws {
+  @Test func `a link fault can target one copy of a duplicated replica, and ends with that copy`() throws {
     #expect(throws: CommandError.self) { _ = try ScenarioHarness(settings, "cut R0>R3'") }
     var harness = try ScenarioHarness(
       settings, "twin R3\ncut R0>R3'\nrequest alice append x a\nrun 200ms")

@@ -7,7 +7,7 @@ import Testing
     _ replica: ReplicaID, _ first: [Principal], _ second: [Principal]
   ) -> Command { .twin(replica, [first, second]) }
 
-  @Test func `twins of the primary equivocate while running only honest code`() throws {
+  @Test func `two copies of the primary equivocate although each follows the protocol`() throws {
     let seven = try #require(Cluster(replicaCount: 7))
     var testCluster = TestCluster(cluster: seven)
     let firstGroup = (1...3).map { Principal.replica(ReplicaID($0)) }
@@ -31,7 +31,7 @@ import Testing
     #expect(testCluster.world.faultCount == 1)
   }
 
-  @Test func `with a twinned primary of four, the larger group commits and the rest follow`() throws
+  @Test func `when two copies of the primary split the backups, the larger group's order wins`() throws
   {
     var testCluster = TestCluster()
     try testCluster.perform(
@@ -49,7 +49,7 @@ import Testing
   }
 
   @Test(arguments: [true, false])
-  func `twins of a backup do no harm`(hasSeparateGroups: Bool) throws {
+  func `running two copies of a backup does no harm`(hasSeparateGroups: Bool) throws {
     var testCluster = TestCluster()
     let groups: [[Principal]] =
       hasSeparateGroups ? [[.replica(r1), .client(alice)], [.replica(r0), .replica(r2)]] : []
@@ -62,17 +62,18 @@ import Testing
     #expect([r0, r1, r2].allSatisfy { testCluster.replica($0).low == SequenceNumber(4) })
     #expect(testCluster.world.violations.isEmpty)
     if !hasSeparateGroups {
-      // Without groups both copies receive every message, so both have executed every request.
+      // When the peers are not divided into groups, both copies of R3 receive every message, so
+      // both have executed every request.
       #expect(testCluster.world.twin(of: r3)?.state == testCluster.replica(r0).state)
       #expect(testCluster.replica(r3).state == testCluster.replica(r0).state)
     }
   }
 
-  @Test func `twin copies have independent state and timers until the twin is removed`() throws {
+  @Test func `the two copies of a duplicated replica have independent state and timers`() throws {
     var testCluster = TestCluster()
     try testCluster.perform(
       .twin(r3, [[.client(alice)], [.replica(r0), .replica(r1), .replica(r2)]]))
-    // The first copy receives messages only from alice, so it alone times out.
+    // The first copy of R3 receives messages only from alice, so only that copy times out.
     try testCluster.request(alice, "a")
     try testCluster.perform(.fire(.client(alice), .retry))
     try testCluster.run(5_000)
@@ -86,7 +87,8 @@ import Testing
     #expect(testCluster.world.inFlight.allSatisfy { !$0.toTwin })
     #expect(testCluster.world.pendingTimers.allSatisfy { !$0.isTwin })
     #expect(testCluster.world.isFaulty(r3))
-    // A duplicate of a message sent to the removed copy goes to the remaining copy.
+    // Duplicating a message that was sent to the removed copy of R3 delivers the message to the
+    // remaining copy.
     let lastMessageID = try #require(
       testCluster.traceEvents.compactMap { traceEvent -> Int? in
         if case .ofTwin(.receive(let id, .checkpoint, _, _, _)) = traceEvent.kind {
@@ -105,7 +107,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `twinning two of four replicas exceeds f and breaks agreement`() throws {
+  @Test func `duplicating two of four replicas exceeds f and breaks agreement`() throws {
     var testCluster = TestCluster(clients: 2)
     for replica in [r0, r3] {
       try testCluster.perform(
@@ -114,8 +116,8 @@ import Testing
     #expect(testCluster.world.faultCount == 2)
     try testCluster.request(alice, "a")
     try testCluster.request(bob, "b")
-    // Drop messages so that the first copies see only alice's request and the second copies only
-    // bob's.
+    // R0 and R3 each run as two copies. Drop messages so that their first copies see only alice's
+    // request, and their second copies only bob's.
     for _ in 0..<200 {
       for message in testCluster.world.inFlight
       where message.to == .replica(r0) || message.to == .replica(r3) {
@@ -132,7 +134,7 @@ import Testing
     #expect(testCluster.world.violations.contains { $0.invariant == .agreement })
   }
 
-  @Test func `the twin command rejects an existing twin, a crashed replica and invalid groups`()
+  @Test func `a replica cannot be duplicated twice, after a crash, or with invalid peer groups`()
     throws
   {
     var testCluster = TestCluster()

@@ -5,8 +5,8 @@ import Testing
 
 /// Tests histories in which each branch forks from the previous one after a few hundred steps.
 @Suite struct `A chain of branches` {
-  /// Returns a history with `count` nested branches, each forking about `steps` steps after the
-  /// previous one.
+  /// Returns a history with `branchCount` nested branches, each forking about `stepsPerBranch`
+  /// steps after the previous one.
   private func chain(_ count: Int, every steps: Int) throws -> History {
     var history = History(Configuration(seed: 1, scheme: .ideal))
     try history.perform(.run(.seconds(5)))
@@ -50,7 +50,7 @@ import Testing
     }
   }
 
-  @Test func `searching for a navigation target across branches matches a step-by-step scan`()
+  @Test func `searching across branches for a kind of event matches a step-by-step scan`()
     throws
   {
     var history = try chain(12, every: 150)

@@ -30,7 +30,7 @@ import Testing
     #expect(atFork.lastCommonStep == 20 && atFork.isEqual)
   }
 
-  @Test func `one step after the fork, the comparison shows the crash but equal views and values`()
+  @Test func `comparing two branches just after they fork shows the crash that separates them`()
     throws
   {
     let history = try Self.history()
@@ -88,7 +88,7 @@ import Testing
     #expect(original.replicas.map(\.left) == swapped.replicas.map(\.right))
   }
 
-  @Test func `the marks of a range of steps are the union of each step's marks`()
+  @Test func `the event flags of a range of steps are the union of the flags of its steps`()
     throws
   {
     let history = try Self.history()

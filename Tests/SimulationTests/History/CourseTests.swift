@@ -3,7 +3,8 @@ import SeedSupport
 import Simulation
 import Testing
 
-/// Compares the recorded changes of watched values with a scan of every step.
+/// Tests watched values, such as a replica's view, by comparing their recorded changes with a scan
+/// of every step.
 @Suite struct `The history of a watched value` {
   private static let watchExpressions: [WatchExpression] = (0..<4).flatMap { index in
     let quantities: [WatchExpression.Quantity] = [

@@ -12,7 +12,7 @@ import Testing
     return history
   }
 
-  @Test func `a history without a past runs identically and stores no steps`() throws {
+  @Test func `turning off step recording stores no steps and does not change the run`() throws {
     let fullHistory = try history(steps: 12_000)
     let observations: [World.Records] = [.everything, .everything.subtracting(.memory)]
     for observing in observations {
@@ -39,7 +39,7 @@ import Testing
     }
   }
 
-  @Test func `a history without a past rejects time travel and keeps its current state`() throws {
+  @Test func `a history that does not record its steps rejects time travel`() throws {
     var history = History(withoutPast: Configuration(scheme: .ideal))
     try history.perform(.request(alice, .get(key: "x")))
     try history.perform(.forward(20))
@@ -59,7 +59,7 @@ import Testing
     #expect(history.traceEvents(of: 3).isEmpty && history.traceEvents(in: 1...20).isEmpty)
   }
 
-  @Test func `the generated load updates a single numeric key`() throws {
+  @Test func `automatically generated requests all update one counter`() throws {
     let store = try history(steps: 12_000).world.replicas[0].state.store
     #expect(store.entries.map(\.key) == ["count"])
     #expect(store["count"].flatMap(Int.init) ?? 0 > 300)
@@ -94,7 +94,7 @@ import Testing
     history.go(to: 0, step: fork)
     try history.perform(.delay(LinkPattern(from: nil, to: nil), by: .milliseconds(77)))
     #expect(history.branch == 77)
-    // Deleting a branch frees both its capacity and its name.
+    // Deleting a branch frees its name, and its steps no longer count towards the history limit.
     try history.perform(.goTo(step: nil, branch: "main"))
     for name in ["delay-5", "delay-9"] { try history.perform(.forget(name)) }
     history.seek(fork)

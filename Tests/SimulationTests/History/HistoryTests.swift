@@ -46,7 +46,8 @@ import Testing
     history.go(to: 0, step: 4)
     try history.perform(.crash(r1))
     #expect(names(history) == ["main", "crash-R0", "crash-R1"])
-    // Try it from the main branch, and from a sibling branch that forked at the same step.
+    // Repeat the crash command from the main branch, and from a sibling branch that forked at the
+    // same step.
     for branch in [0, 2] {
       history.go(to: branch, step: 4)
       try history.perform(.crash(r0))
@@ -169,7 +170,7 @@ import Testing
     #expect(history.step == step + World.defaultRunEventLimit)
   }
 
-  @Test func `a time limit of less than a second is reported as it was given`() throws {
+  @Test func `the error for an exceeded time limit shows a limit under a second in milliseconds`() throws {
     var history = try makeHistory()
     try history.perform(.load(every: .milliseconds(40)))
     let tooLate = CommandError(

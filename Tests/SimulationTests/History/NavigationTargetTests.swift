@@ -32,7 +32,7 @@ import Testing
   }
 
   @Test(arguments: [1, 2, 3, 4] as [UInt64])
-  func `jumping to the next event skips retransmissions and duplicates`(seed: UInt64) throws {
+  func `jumping to the next significant event skips retransmissions and duplicates`(seed: UInt64) throws {
     var history = try lossyHistory(seed)
     let end = history.end
     var (skippedTimers, expected) = (0, [Int]())

@@ -2,16 +2,16 @@ import PBFT
 import Simulation
 import Testing
 
-@Suite struct `Running again over recorded steps` {
+@Suite struct `Running forward again after rewinding` {
   private func historyWithOneRequest() throws -> History {
     var history = History(Configuration(seed: 7, scheme: .ideal))
     try history.perform(.request(alice, .append(key: "x", value: "a")))
     return history
   }
 
-  /// Returns a history with one request and two runs of 130 ms.
+  /// Returns a history with one request, followed by two `run` commands of 130 ms each.
   ///
-  /// Each run ends between two events, which adds a step that only advances the clock.
+  /// Each command ends between two events, which adds a step that only advances the clock.
   private func historyWithTwoRuns() throws -> History {
     var history = try historyWithOneRequest()
     try history.perform(.run(.milliseconds(130)))
@@ -19,7 +19,7 @@ import Testing
     return history
   }
 
-  @Test func `one long run reuses the steps of two short runs without branching`() throws {
+  @Test func `after a rewind, one long run reuses the steps recorded by two short runs`() throws {
     var history = try historyWithTwoRuns()
     let (end, world) = (history.end, history.world)
     history.seek(1)
@@ -35,7 +35,7 @@ import Testing
     #expect(history.branches.count == 1 && history.end > end)
   }
 
-  @Test func `a breakpoint at the end of a short run stops a long one, in both directions`() throws
+  @Test func `a breakpoint on a step that only advances the clock works forwards and backwards`() throws
   {
     var history = try historyWithTwoRuns()
     let pause = Condition.time(Instant(microseconds: 130_000))
@@ -50,7 +50,7 @@ import Testing
     #expect(history.step == expectedStep && history.stoppedAt == pause)
   }
 
-  @Test func `a run until an unreachable condition stops at a breakpoint in both directions`()
+  @Test func `a breakpoint interrupts both "run until" and "back until"`()
     throws
   {
     var history = try historyWithTwoRuns()
@@ -105,7 +105,7 @@ import Testing
     }
   }
 
-  @Test func `a backward search does not look before its earliest step`() throws {
+  @Test func `a backward search ignores steps before the given lower bound`() throws {
     var history = try historyWithOneRequest()
     try history.perform(.load(every: .milliseconds(50)))
     try history.perform(.forward(2 * History.snapshotInterval + 100))
@@ -121,7 +121,7 @@ import Testing
     }
   }
 
-  @Test func `a comparison far past the fork is clamped to the end of each branch`() throws {
+  @Test func `comparing two branches beyond their ends uses the last step of each`() throws {
     var history = try historyWithTwoRuns()
     history.seek(3)
     try history.perform(.crash(r2))

@@ -4,8 +4,8 @@ import SeedSupport
 import Simulation
 import Testing
 
-/// Compares the time commands with a naive reference tree that stores the state of every step and
-/// searches linearly.
+/// Compares the time-travel commands with a naive reference history, which stores the state of
+/// every step and searches linearly.
 @Suite struct `Time travel matches a reference history` {
   private static let parts = 4
   private static let runs = 24
@@ -33,8 +33,8 @@ import Testing
   }
 }
 
-@Suite struct `Looking back over many snapshots` {
-  /// Returns a history of 2,300 steps with a second branch that forks at step `fork`.
+@Suite struct `Searching backwards through a history with several snapshots` {
+  /// Returns a history of 2,300 steps with a second branch that forks at `forkStep`.
   private func history(forkingAt fork: Int) throws -> History {
     var history = History(Configuration(seed: 3, scheme: .ideal))
     try history.perform(.load(every: .milliseconds(50)))
@@ -69,7 +69,8 @@ import Testing
   }
 }
 
-/// A random sequence of time commands, applied to both a `History` and a `ReferenceHistory`.
+/// A random sequence of simulation and time-travel commands, applied to both a `History` and a
+/// `ReferenceHistory`.
 struct RandomHistoryWalk {
   let seed: UInt64
   private(set) var history: History

@@ -97,8 +97,8 @@ import Testing
           SequenceNumber(3), 0, request(3, by: clientSigner), "aaa", r2)) == [
           "only-requested"
         ])
-    // A faulty client may have signed a request and sent it by another route, but a forged
-    // signature is still a violation.
+    // A faulty client may sign requests that the checker never saw, so executing such a request is
+    // allowed. A request with a forged signature is still a violation.
     checker.service.markFaulty(alice)
     #expect(
       checker.service.recordRequestExecution(
@@ -125,9 +125,9 @@ import Testing
     #expect(violation.witnesses == [.init(r0, digest), .init(r2, otherDigest)])
   }
 
-  /// Returns a checkpoint certificate in the names of `signers`.
+  /// Returns a checkpoint certificate with a CHECKPOINT from each of `signers`.
   ///
-  /// If `forger` is given, it makes all the signatures.
+  /// If `forger` is given, every CHECKPOINT is signed with that replica's key instead.
   private func proof(_ n: Int, of signers: [ReplicaID], by forger: ReplicaID? = nil) -> StableProof
   {
     let digest = Digest(of: [UInt8(n)])
@@ -182,7 +182,7 @@ import Testing
     #expect(names(violations) == ["stable-held"])
   }
 
-  @Test func `each stable-checkpoint event carries its own watermarks, even with two in one step`()
+  @Test func `two checkpoints that become stable in one step each report their own watermarks`()
     throws
   {
     let settings = Settings(

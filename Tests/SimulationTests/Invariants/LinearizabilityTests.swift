@@ -5,7 +5,7 @@ import Testing
 @testable import Simulation
 
 @Suite struct `The linearizability checker` {
-  /// An operation of a recorded history, with the times of its invocation and acceptance.
+  /// One client operation, with the times at which the client sent it and accepted its result.
   private struct Call {
     let request: Request
     let sentAt: Int
@@ -82,7 +82,8 @@ import Testing
           let falseResult = below(5) == 0 ? ["nil", "a", "1", "aa", "2"][below(5)] : nil
           isViolated = run.accept(pending.remove(at: below(pending.count)), falseResult) != nil
           isLinearizable = hasLinearization(run.calls)
-          // The checker may miss a violation only while it reports that some results are deferred.
+          // The checker may miss a violation only while it reports that it has postponed checking
+          // some results.
           if !isViolated, run.checker.backlog.deferredResults > 0, !pending.isEmpty {
             deferrals += 1
           } else if isViolated == isLinearizable {
@@ -126,7 +127,7 @@ import Testing
   }
 
   @Test(arguments: [false, true])
-  mutating func `the checker defers no result in a long run with little concurrency`(
+  mutating func `with little concurrency, the linearizability checker keeps up with a long run`(
     withStuckCalls: Bool
   ) {
     let stuck = withStuckCalls ? [send(.get(key: "x")), send(.append(key: "x", value: "!"))] : []
@@ -141,7 +142,7 @@ import Testing
     #expect(accept(last, "7")?.accepted == "7")
   }
 
-  @Test mutating func `the checker abandons only the key that has too many possible orders`() {
+  @Test mutating func `the linearizability checker gives up only on the store key with too many orderings`() {
     for letter in "abcdefgh" { send(.append(key: "x", value: "\(letter)"), isFaulty: true) }
     #expect(accept(send(.get(key: "x")), "z") == nil)
     #expect(checker.backlog.abandonedKeys == ["x"])

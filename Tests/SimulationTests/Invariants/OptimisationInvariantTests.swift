@@ -28,8 +28,9 @@ import Testing
     return player.history.world
   }
 
-  /// Returns a checker that has seen alice's request execute tentatively with result "a", at
-  /// sequence number 1 on R1 and at 2 on R2.
+  /// Returns a checker that has seen alice's request execute tentatively with result "a".
+  ///
+  /// R1 executed the request at sequence number 1, and R2 at sequence number 2.
   private func checkerAfterTentativeExecutions() -> ServiceInvariantChecker {
     var service = checker { $0.executesTentatively = true }.service
     let request = append(by: signer)
@@ -54,7 +55,7 @@ import Testing
   }
 
   @Test(arguments: [false, true])
-  func `an accepted tentative result is a violation once other batches take all its slots`(
+  func `accepting a tentative result is a violation if other requests commit in its place`(
     acceptsFirst: Bool
   ) {
     var service = checkerAfterTentativeExecutions()
@@ -78,7 +79,7 @@ import Testing
   }
 
   @Test(arguments: [false, true])
-  func `a request with MACs is identified by its digest`(signsRequests: Bool) {
+  func `with MACs, the checker matches an executed request to the sent one by digest alone`(signsRequests: Bool) {
     var service = checker { ($0.usesMACs, $0.signsRequests) = (true, signsRequests) }.service
     service.recordRequest(append(by: signer))
     let violations = service.recordRequestExecution(
@@ -160,7 +161,7 @@ import Testing
       ])
   }
 
-  @Test func `every result of 64 pipelining clients is checked in the end`() throws {
+  @Test func `linearizability is eventually checked for all results of 64 concurrent clients`() throws {
     var world = try play(
       "world clients=64 outstanding=8 batch=64 tentative=on scheme=ideal T=60s\nrun 1ms")
     for number in 0..<512 {
@@ -174,7 +175,7 @@ import Testing
     #expect(world.linearizabilityBacklog.map { world.formatter.clause($0) } == .some(nil))
   }
 
-  @Test func `linearizability is off by default and ignores reads of the clock`() throws {
+  @Test func `the linearizability check is off by default, and skips requests that read the time`() throws {
     #expect(!World(Self.configuration).invariants.contains(.linearizable))
     let world = try play(
       "world reads=fast clock=1s scheme=ideal\nrequest alice put x a\nrequest alice get time\nrun 3s"

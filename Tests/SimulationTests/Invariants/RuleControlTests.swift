@@ -2,7 +2,7 @@ import PBFT
 import Simulation
 import Testing
 
-/// Runs short scenarios twice: with one rule disabled, and as a control with the rule enabled.
+/// Runs each short scenario twice, once with one rule disabled and once with that rule enabled.
 @Suite struct `The effect of disabling one rule` {
   private func world(_ settings: Settings) -> World {
     World(Configuration(settings: settings, clientCount: 2, scheme: .ideal))

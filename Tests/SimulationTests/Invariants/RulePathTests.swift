@@ -10,9 +10,9 @@ import Testing
   private static let runs = 80
   private static let messages = 400
 
-  /// Disables each rule that rejects a message until no rule does.
+  /// Delivers a message repeatedly, each time disabling the rule that rejected it.
   ///
-  /// The rejections must follow the order of `Rule.path(for:)`.
+  /// The rules must reject the message in the order that `Rule.path(for:)` lists.
   @Test func `handlers apply rules in the order listed for each message type`() {
     var rejectingRules: [Message.Kind: Set<Rule>] = [:]
     var swapsDetected = 0
@@ -108,8 +108,8 @@ private struct Recipient {
       guard result.rule.reasonCannotBeDisabled == nil else { break }
       settings.rulesOff.insert(result.rule)
     }
-    // The known-sender rule cannot be disabled, so add the authentication failure that would follow
-    // it.
+    // The check that the sender is a known replica cannot be disabled, so the loop never reaches
+    // the signature check after it. Add that check's rejection here.
     if results.last?.rule == .knownSender, !message.isFromClaimedSender {
       results.append(.refused(.authentic))
     }

@@ -53,7 +53,7 @@ import Testing
     }
   }
 
-  @Test func `disabling a mandatory rule or repeating a rule's current setting is rejected`() throws
+  @Test func `the rule command rejects disabling a mandatory rule, or a change with no effect`() throws
   {
     var world = world(Settings())
     #expect(throws: CommandError.self) { try world.perform(.rule(.knownSender, isOn: false)) }
@@ -81,7 +81,7 @@ import Testing
   }
 
   @Test(arguments: UInt64(1)...4)
-  func `without garbage collection, a log that outgrows its size gives the same events`(
+  func `without garbage collection, the configured log size does not affect the run`(
     seed: UInt64
   ) throws {
     func run(_ logSize: Int) throws -> [TraceEvent] {
@@ -95,7 +95,10 @@ import Testing
       traceEvents += try world.perform(.run(.seconds(8)))
       return traceEvents
     }
-    /// Summarises the events, omitting rule results because those include the high watermark.
+    /// Summarises the events as text.
+    ///
+    /// The results of rule checks are omitted, because they include the high watermark, which
+    /// depends on the log size.
     func actions(_ traceEvents: [TraceEvent]) -> [String] {
       traceEvents.compactMap { traceEvent in
         switch traceEvent.kind {
@@ -114,7 +117,7 @@ import Testing
     #expect(try actions(run(2)) == withLargeLog, "seed \(seed)")
   }
 
-  @Test func `a NEW-VIEW up to sequence number 1,000,000 builds only a bounded part of O`() throws {
+  @Test func `the set O of a NEW-VIEW is truncated when it would span a million sequence numbers`() throws {
     var world = world(Settings(rulesOff: [.withinWatermarks]))
     _ = try world.perform(
       .request(ClientID(0), .append(key: "x", value: "a")))

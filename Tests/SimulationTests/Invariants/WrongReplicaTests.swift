@@ -4,9 +4,11 @@ import Testing
 
 /// Disables one rule and checks that the invariants detect the damage, and that the same schedule
 /// is harmless with the rule enabled.
-@Suite struct `Deliberately wrong replicas` {
-  /// Returns a cluster in which bob's request is pending only at R1, whose link to R0 is held, and
-  /// alice's request is pre-prepared everywhere.
+@Suite struct `Replicas that skip one safety rule` {
+  /// Returns a cluster in which alice's request is pre-prepared everywhere, and only R1 has bob's
+  /// request.
+  ///
+  /// The network holds back R1's messages to the primary R0.
   private func clusterWithBobPendingAtR1(without rules: RuleSet) throws -> TestCluster {
     var testCluster = TestCluster(clientTimeout: .seconds(100), clients: 2, rulesOff: rules)
     for other in [r0, r2, r3] {
@@ -52,7 +54,7 @@ import Testing
     return testCluster
   }
 
-  @Test func `executing prepared requests breaks agreement even with no Byzantine replica`() throws
+  @Test func `skipping the commit phase breaks agreement even with no Byzantine replica`() throws
   {
     let withoutRule = try preparesReachOnlyR3(without: [.committed])
     #expect(withoutRule.executed(by: r3) == ["1:alice/1"])
@@ -103,8 +105,10 @@ import Testing
     #expect(withRule.world.violations.isEmpty)
   }
 
-  /// Runs a schedule in which the primary proposes alice's request to R1, adding a PREPARE of its
-  /// own, and bob's request to R2 and R3.
+  /// Runs a schedule in which the primary proposes alice's request to R1, and bob's request to R2
+  /// and R3.
+  ///
+  /// The primary also sends R1 a PREPARE.
   private func primaryPrepares(without rules: RuleSet) throws -> TestCluster {
     var testCluster = TestCluster(clients: 2, rulesOff: rules)
     try testCluster.perform(.silence(r0))
@@ -120,7 +124,7 @@ import Testing
     return testCluster
   }
 
-  @Test func `counting the primary's PREPARE prepares two requests in one view`() throws {
+  @Test func `if the primary's PREPARE counts, two requests can prepare at one sequence number`() throws {
     let withoutRule = try primaryPrepares(without: [.notFromPrimary])
     #expect(withoutRule.phase(r1) == "prepared alice/1")
     #expect(withoutRule.phase(r2) == "prepared bob/1")

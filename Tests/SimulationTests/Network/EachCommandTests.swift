@@ -14,7 +14,7 @@ import Testing
   @Test(
     arguments: ["drop", "hold", "deliver"],
     ["COMMIT", "COMMIT *>R2", "COMMIT R1>* v0 n1", "COMMIT n1"])
-  func `an "each" command has the same effect as one command per message`(
+  func `a bulk command such as "drop each" acts like one command per matching message`(
     verb: String, pattern: String
   )
     throws
@@ -51,7 +51,7 @@ import Testing
   }
 
   @Test(arguments: ["drop", "hold", "deliver", "release"])
-  func `an "each" command without a match is rejected unless it ends in "if any"`(verb: String)
+  func `a bulk command that matches no message is rejected unless it ends in "if any"`(verb: String)
     throws
   {
     var run = try withCommitsInFlight()
@@ -61,7 +61,7 @@ import Testing
     #expect(run.world.stateHash == before)
   }
 
-  @Test func `an exercise that limits the number of commands forbids "each" commands`() throws {
+  @Test func `an exercise with a command limit forbids bulk commands such as "drop each"`() throws {
     let scenario = try Scenario(parsing: "task \"Stop it.\"\ngoal view 1\nlimit 2 commands\n")
     let assignment = try #require(scenario.exercise?.assignment)
     #expect(

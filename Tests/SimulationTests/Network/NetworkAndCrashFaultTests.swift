@@ -183,7 +183,7 @@ import Testing
     #expect(testCluster.world.violations.isEmpty)
   }
 
-  @Test func `a lone view change plus a crash stalls the cluster until the next timeout`() throws {
+  @Test func `if one backup leaves the view and another crashes, requests wait for a view change`() throws {
     var testCluster = TestCluster()
     try testCluster.fire(r3)
     try testCluster.perform(.crash(r2))

@@ -3,7 +3,7 @@ import PBFT
 import Simulation
 import Testing
 
-/// Runs lines of the scenario language on its own simulation.
+/// A simulation that tests drive with commands written as text, as in a scenario file.
 struct ScenarioHarness {
   private(set) var history: History
   private(set) var traceEvents: [TraceEvent] = []
@@ -44,7 +44,7 @@ struct ScenarioHarness {
 }
 
 @Suite struct `Network faults filtered by message type, view and sequence number` {
-  @Test func `a filtered loss drops only matching messages and makes no replica faulty`() throws {
+  @Test func `a loss limited to certain messages drops only those, and makes no replica faulty`() throws {
     var harness = try ScenarioHarness()
     try harness.play(
       """
@@ -82,7 +82,7 @@ struct ScenarioHarness {
     #expect(delayedCount == 3)
   }
 
-  @Test func `messages held by type are released when that type is healed`() throws {
+  @Test func `healing the links for one message type releases the held messages of that type`() throws {
     var harness = try ScenarioHarness(
       "latency=60ms scheme=ideal",
       "hold every COMMIT *>*\nhold R1>R2\nrequest alice append x a\nrun 500ms")
@@ -90,7 +90,8 @@ struct ScenarioHarness {
     #expect(held.count { $0.message.kind == .commit } == 12)
     #expect(try harness.holds("prepared 1") && !harness.holds("committed 1 at any correct"))
     try harness.play("heal COMMIT *>*")
-    // The unfiltered hold on R1>R2 still holds that link's COMMIT.
+    // The separate `hold R1>R2` applies to all message types, so the COMMIT from R1 to R2 is still
+    // held.
     let stillHeld = harness.world.inFlight.filter(\.isHeld)
     #expect(stillHeld.contains { $0.message.kind == .commit })
     #expect(
@@ -173,8 +174,8 @@ struct ScenarioHarness {
         _ = try world.perform(command)
         delayCommands.append((text, pattern, delay))
       }
-      // A later unfiltered delay on a link overrides earlier delays for particular messages on that
-      // link.
+      // A delay for all messages on a link overrides any earlier delay that was set for only some
+      // messages on that link.
       _ = try world.perform(.request(ClientID(0), .append(key: "x", value: "a")))
       let sent = try world.perform(.run(.milliseconds(25)))
       for traceEvent in sent {
@@ -227,7 +228,7 @@ struct ScenarioHarness {
     #expect(harness.world.networkFaults.isEmpty)
   }
 
-  @Test func `a partitioned client reaches all its groups, and an unlisted one every replica`()
+  @Test func `in a partition, a client reaches the groups that list it, or all groups if none does`()
     throws
   {
     var harness = try ScenarioHarness(

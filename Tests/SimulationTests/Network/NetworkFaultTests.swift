@@ -3,7 +3,7 @@ import Simulation
 import Testing
 
 @Suite struct `Losses, delays and partitions (§4)` {
-  @Test func `a silent backup has no effect`() throws {
+  @Test func `a silent backup causes no timeouts and does not block requests`() throws {
     var testCluster = TestCluster()
     try testCluster.perform(.silence(r3))
     for text in ["a", "b", "c", "d", "e"] {
@@ -54,7 +54,7 @@ import Testing
     #expect(testCluster.executed(by: r3) == ["1:alice/1"])
   }
 
-  @Test func `an isolated backup has no effect and catches up once it is reached again`() throws {
+  @Test func `an isolated backup does not block requests, and catches up once reconnected`() throws {
     var testCluster = TestCluster()
     try testCluster.isolate(r3)
     for text in ["a", "b", "c"] { try testCluster.request(alice, text) }
@@ -85,7 +85,7 @@ import Testing
       #expect(testCluster.executed(by: replica) == ["1:alice/1"])
     }
     try testCluster.run(5_000)
-    // The primary runs no timer, and can execute nothing.
+    // The isolated primary runs no view-change timer and cannot execute any request.
     #expect(testCluster.replica(r0).view == v0 && testCluster.replica(r0).isActive)
     #expect(testCluster.replica(r0).viewChangeTimer == nil)
     #expect(testCluster.executed(by: r0) == [])

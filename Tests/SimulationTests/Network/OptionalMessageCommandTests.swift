@@ -6,7 +6,7 @@ import Testing
 
 @Suite struct `Message commands with the "if any" suffix` {
   @Test(arguments: ["deliver", "drop", "duplicate", "hold", "release", "alter"])
-  func `an "if any" command does nothing without a match and acts normally with one`(verb: String)
+  func `the suffix "if any" turns a command into a no-op only when no message matches`(verb: String)
     throws
   {
     let change = verb == "alter" ? " corrupt" : ""
@@ -26,7 +26,7 @@ import Testing
     #expect(harness.world.stateHash != before.stateHash)
   }
 
-  @Test func `hold and release with "if any" skip messages already in that state`() throws {
+  @Test func `with "if any", hold skips held messages and release skips messages that are not held`() throws {
     var harness = try ScenarioHarness()
     try harness.play("request alice append x a\nrun until R1 prepared 1")
     let count = harness.world.inFlight.count { $0.message.kind == .commit }
@@ -46,7 +46,7 @@ import Testing
     #expect(throws: CommandError.self) { try harness.play("drop PREPARE R1>R1 if any") }
   }
 
-  @Test func `after an unmet "run until", invalid commands are failed checks instead of errors`()
+  @Test func `after a failed "run until", an invalid command is reported but the scenario continues`()
     throws
   {
     let script = try Scenario(
@@ -63,7 +63,7 @@ import Testing
     #expect(player.outcomes.map(\.passed) == [false, false, false, true] && !player.passed)
     #expect(player.outcomes.map(\.line) == [3, 4, 5, 6])
 
-    // Without the unmet `run until`, the invalid `drop` is a scenario error.
+    // If no `run until` has failed before it, the invalid `drop` stops the scenario with an error.
     var withoutRunUntil = script
     withoutRunUntil.lines.remove(at: 1)
     var secondPlayer = ScenarioPlayer(withoutRunUntil)

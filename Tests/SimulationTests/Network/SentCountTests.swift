@@ -6,8 +6,10 @@ import Testing
 
 /// Compares the simulation's incremental count of sent messages with a count over the whole trace.
 @Suite struct `Counting sent messages` {
-  /// Replays a random faulty run into a history, and returns it with an exact pattern for each
-  /// message sent at each step.
+  /// Replays a random faulty run into a history.
+  ///
+  /// Returns the history and, for each step, the messages sent, each described by a `LinkPattern`
+  /// without wildcards.
   private func randomHistory(_ seed: UInt64) -> (history: History, sent: [[LinkPattern]]) {
     var walk = RandomWalk(seed: seed)
     walk.injectFaults(rounds: 60)
@@ -48,7 +50,7 @@ import Testing
   }
 
   @Test(arguments: 0..<4)
-  func `a run until a sent-message count stops at the step that reaches the count`(part: Int) throws
+  func `running until N matching messages are sent stops at the step that sends the Nth`(part: Int) throws
   {
     for seed in Seeds.part(part, of: 4, outOf: 24) {
       var (history, sent) = randomHistory(seed)

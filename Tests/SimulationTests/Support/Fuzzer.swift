@@ -78,6 +78,7 @@ struct Fuzzer {
 
   private mutating func digest() -> Digest { randomSource.element(of: digests) }
 
+  /// Returns either an observed request or a forged request with extreme values.
   private mutating func request() -> Request {
     let genuine = observedMessages.compactMap { message -> Request? in
       switch message {
@@ -258,7 +259,9 @@ struct Fuzzer {
     }
   }
 
-  /// Returns a random proof for epoch 1, 2 or 3, whose members have valid replica IDs.
+  /// Returns a random proof of a membership change that starts epoch 1, 2 or 3.
+  ///
+  /// The members have valid replica IDs.
   private mutating func epochProof() -> EpochProof {
     let members = Array(
       Set(list(upTo: 6) { ReplicaID($0.randomSource.below(16)) } + [ReplicaID(0)])

@@ -5,7 +5,8 @@ import PBFT
 /// A naive implementation of `History`, which stores the state at every step and searches all steps
 /// for each command.
 ///
-/// `History`, which uses snapshots, replays and step marks, must give the same answers.
+/// The real `History` saves time and memory with snapshots, replays and per-step event flags, but
+/// must give the same answers.
 struct ReferenceHistory {
   /// The action taken at one step.
   enum StepAction: Equatable {
@@ -110,9 +111,9 @@ struct ReferenceHistory {
     isStopped = hitsBreakpoint(at: step)
   }
 
-  /// Returns the next recorded action, or else a step to the next event.
+  /// Returns the action recorded for the next step, or `.step` if none is recorded.
   ///
-  /// Returns nil if that would pass `limit`.
+  /// Returns nil if no action is due by the time `limit`.
   private func nextAction(until limit: Instant) -> StepAction? {
     if step < end, let recorded = nodes[path[step + 1]].action {
       switch recorded {
@@ -187,7 +188,8 @@ struct ReferenceHistory {
 
   // MARK: Navigation targets
 
-  /// Returns every step of the current branch that matches `target`, by scanning all events.
+  /// Scans all events, and returns every step of the current branch that has the kind of event that
+  /// `target` describes.
   func steps(matching target: NavigationTarget) -> [Int] {
     var seen: Set<[String]> = []
     return (0..<path.count).filter { stepMatches(target, at: $0, &seen) }
@@ -196,11 +198,11 @@ struct ReferenceHistory {
   private func stepMatches(
     _ target: NavigationTarget, at step: Int, _ seen: inout Set<[String]>
   ) -> Bool {
-    // Do not stop at the first match, because every event must be recorded in `seen`.
+    // Do not stop at the first match, because every event must be recorded in `seenEventKeys`.
     traceEvents(of: step).filter { self.is($0.kind.unwrappingTwin, target, &seen) }.count > 0
   }
 
-  /// Returns whether an event matches `target`.
+  /// Returns whether an event is of the kind that `target` describes.
   ///
   /// A phase or view matches only the first time that any replica reaches it.
   private func `is`(

@@ -1,11 +1,11 @@
 @testable import PBFT
 @testable import Simulation
 
-/// The content of a `SearchKey` written out: everything that determines the future, unordered where
-/// order does not matter.
+/// A textual counterpart of `SearchKey`, the hash that identifies equivalent simulation states.
 ///
-/// It is read directly from the simulation, and shares no code with the key except the fingerprints
-/// of the individual parts.
+/// The text lists everything that determines the simulation's future, sorted wherever order does
+/// not matter. It is read directly from the simulation, and shares no code with `SearchKey` except
+/// the fingerprints of individual values.
 struct ReferenceSearchKey: Hashable {
   private(set) var lines: [String] = []
 

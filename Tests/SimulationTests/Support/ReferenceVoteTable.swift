@@ -5,7 +5,7 @@ import Simulation
 /// Recomputes the status of every vote from the trace alone: the messages sent, received and in
 /// flight, and the views entered.
 struct ReferenceVoteTable {
-  /// One vote at one recipient.
+  /// A PRE-PREPARE, PREPARE or COMMIT in one replica's log.
   private struct LoggedVote {
     let kind: Message.Kind
     let sender: Principal
@@ -39,9 +39,9 @@ struct ReferenceVoteTable {
     recipients = world.replicas.map { _ in Recipient() }
   }
 
-  /// Returns whether the trace alone determines the replica's votes.
+  /// Returns whether the replica's logged votes can be derived from the trace.
   ///
-  /// This is false after a restart, because the disk is not modelled.
+  /// They cannot after the replica restarts, because this table does not model the disk.
   func isModelled(_ replica: ReplicaID) -> Bool { !recipients[replica.index].hasRestarted }
 
   mutating func record(_ traceEvents: [TraceEvent]) {

@@ -14,8 +14,10 @@ extension TestCluster {
           kind, parameter, target: FaultTarget(to: recipients?.map { Principal.replica($0) }))))
   }
 
-  /// Returns the verdicts of `replica` on messages of one kind from `sender`, in order, with
-  /// consecutive repeats removed.
+  /// Returns how `replica` handled each message of one kind from `sender`, as a verdict and a rule
+  /// name such as `refused digest-matches`.
+  ///
+  /// The entries are in order of arrival, with consecutive repeats removed.
   func verdicts(
     _ replica: ReplicaID, on kind: Message.Kind, from sender: ReplicaID, view: Int? = nil
   ) -> [String] {
@@ -45,7 +47,8 @@ extension TestCluster {
     }
   }
 
-  /// Every accepted result of every client.
+  /// The results that the clients have accepted, each after the name of its request, as in `alice/1
+  /// a`.
   var allAnswers: [String] {
     traceEvents.compactMap {
       if case .observed(.client(let client), .accepted(let timestamp, let result, _)) = $0.kind {
@@ -56,7 +59,7 @@ extension TestCluster {
     }
   }
 
-  /// When each request was accepted by its client, in milliseconds.
+  /// The times at which clients accepted results, in milliseconds.
   var acceptTimes: [Int] {
     traceEvents.compactMap {
       if case .observed(_, .accepted) = $0.kind { $0.time.microseconds / 1_000 } else { nil }

@@ -150,7 +150,7 @@ extension TestCluster {
     }
   }
 
-  /// How many messages of a kind a replica sent.
+  /// Returns the number of messages of the given kind that `replica` has sent.
   func sent(_ kind: Message.Kind, by replica: ReplicaID) -> Int {
     traceEvents.count {
       if case .send(_, let message, .replica(replica), _, _) = $0.kind {

@@ -97,7 +97,7 @@ struct TestCluster {
   }
 }
 
-/// Names the digest of a batch that holds only the given request.
+/// Returns a symbolic reference to the digest of a batch that holds only the given request.
 func digestName(_ client: ClientID, _ timestamp: Int = 1) -> DigestName {
   .requests([RequestName(client, Timestamp(timestamp))])
 }

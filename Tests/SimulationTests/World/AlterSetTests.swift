@@ -3,11 +3,12 @@ import Simulation
 import Testing
 
 @Suite struct `Altering a part of a VIEW-CHANGE or NEW-VIEW` {
-  /// Alters a VIEW-CHANGE or NEW-VIEW from a faulty replica, delivers it, and returns the
-  /// recipient's rule result.
+  /// Alters a VIEW-CHANGE or NEW-VIEW from a faulty replica and delivers it.
   ///
-  /// Checkpoint 2 is stable and sequence number 3 is prepared, so neither of the sets C and P is
-  /// empty.
+  /// Returns the recipient's verdict, with the rule that decided it.
+  ///
+  /// Checkpoint 2 is stable and sequence number 3 is prepared, so the sets C and P both have
+  /// entries.
   private func resultOfAltering(_ alteration: String, in kind: String) throws -> RuleResult? {
     var harness = try ScenarioHarness(
       "latency=60ms scheme=ideal K=2 L=4",

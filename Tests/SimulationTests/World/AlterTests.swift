@@ -3,8 +3,10 @@ import Simulation
 import Testing
 
 @Suite struct `Altering one in-flight message` {
-  /// Returns a cluster in which the COMMITs for alice's first request are in flight, and `faulty`
-  /// is marked as faulty but behaves correctly.
+  /// Returns a cluster in which the COMMITs for alice's first request are in flight.
+  ///
+  /// The replica `faulty` behaves correctly, but is marked as faulty so that its messages can be
+  /// altered.
   private func clusterWithCommitsInFlight(faulty: ReplicaID? = r3) throws -> TestCluster {
     var testCluster = TestCluster()
     if let faulty {
@@ -72,7 +74,7 @@ import Testing
     #expect(corrupt.due == altered.due)
   }
 
-  @Test func `the alter command can withhold, repeat or replace a message with a stale one`() throws
+  @Test func `the alter command can withhold a message, repeat it, or swap it for an older one`() throws
   {
     var testCluster = try clusterWithCommitsInFlight()
     try testCluster.perform(.alter(commit(r3, r1), .withheld))
@@ -116,7 +118,8 @@ import Testing
     try testCluster.perform(.alter(toR3, .digest(digestName(bob))))
     let toR2 = MessageReference.described(
       .prePrepare, from: .replica(r0), to: .replica(r2), view: nil, sequence: n1)
-    // A bogus digest has no batch, so it no longer matches the attached request.
+    // No batch has the bogus digest, so the original request stays attached and does not match the
+    // digest.
     try testCluster.perform(.alter(toR2, .digest(.bogus)))
     try testCluster.run(70)
     #expect(testCluster.discardCount(.digestMatches, by: r2) == 1)

@@ -47,7 +47,7 @@ import Testing
     #expect(try harness.holds("R3 changing = 1 and not R3 view <= 9 and view = 0 at any correct"))
   }
 
-  @Test func `the "accepted" condition for a rule agrees with the rule coverage counts`() throws {
+  @Test func `a scenario can test whether a replica has applied a given protocol rule`() throws {
     var harness = try ScenarioHarness("latency=60ms scheme=ideal K=2 L=4")
     try harness.play("cut R3<>*")
     for text in "abcdef" { try harness.play("request alice append x \(text)") }
@@ -57,7 +57,8 @@ import Testing
       "heal\nrequest bob get x\nrequest bob get x\nrun until R3 executed 6 within 60s")
     #expect(try harness.holds("R3 accepted state-transfer and not R0 accepted state-transfer"))
     #expect(try harness.holds("accepted state-transfer at any correct"))
-    // If the condition holds at some replica, the coverage must have counted that rule.
+    // If any replica has applied a rule, the rule-coverage statistics must have counted that rule
+    // too.
     for rule in Rule.allCases where rule.applies(to: .pbft) && rule.feature == nil {
       let holdsAtAnyReplica = try harness.holds("accepted \(rule.name) at any correct")
       if holdsAtAnyReplica { #expect(harness.world.coverage[rule].accepted > 0, "\(rule.name)") }

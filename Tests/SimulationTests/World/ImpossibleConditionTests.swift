@@ -26,7 +26,7 @@ import Testing
     ("", "R1 view 1.0", "spare=1"), ("", "R1 changing = 1.1", "spare=1"),
     ("", "violated held-once", "protocol=vr"),
   ])
-  func `an impossible condition is rejected with the name of the setting that it needs`(
+  func `a condition that needs a disabled feature is rejected, naming the required setting`(
     settings: String, condition: String, requiredSetting: String
   ) throws {
     for lines in [
@@ -78,7 +78,7 @@ import Testing
     #expect(rejectedCount > 100 && trueCount > 100)
   }
 
-  @Test func `a search can target linearizability even without tentative execution or fast reads`()
+  @Test func `the attack search can break linearizability even with all optimisations off`()
     throws
   {
     let world = World(Configuration(settings: Settings(rulesOff: [.replyQuorum]), scheme: .ideal))

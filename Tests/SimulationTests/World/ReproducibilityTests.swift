@@ -41,7 +41,7 @@ import Testing
         || withOtherSeed.pendingTimers != replay.pendingTimers)
   }
 
-  @Test func `real and ideal signatures produce the same events`() throws {
+  @Test func `real and simulated signatures produce the same events`() throws {
     var real = World(Configuration(seed: 7, scheme: .ed25519))
     var ideal = World(Configuration(seed: 7, scheme: .ideal))
     for command in script.prefix(8) {

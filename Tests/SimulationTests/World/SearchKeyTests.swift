@@ -3,8 +3,9 @@ import SeedSupport
 import Simulation
 import Testing
 
-/// A search key identifies a simulation state regardless of the order of events that produced it.
-@Suite struct `Search keys` {
+/// Tests `SearchKey`, a hash that identifies a simulation state regardless of the order of the
+/// events that produced the state.
+@Suite struct `Hashes that identify equivalent states (SearchKey)` {
   /// Returns a simulation under load with messages in flight.
   ///
   /// For even seeds the primary has crashed, which causes a view change.
@@ -25,15 +26,16 @@ import Testing
   }
 
   @Test(arguments: 0..<2)
-  func `search keys are equal exactly when states match apart from order, time and randomness`(
+  func `two states hash alike exactly if they differ only in ordering, time and randomness`(
     part: Int
   )
     throws
   {
     var (transitionCount, revisitCount) = (0, 0)
     for seed in Seeds.part(part, of: 2, outOf: 12) {
-      // Keep two copies of each state to detect stale caching: one computes its key after every
-      // delivery, and the other only from scratch.
+      // Keep two copies of each state to detect a stale cache. The first copy computes its key
+      // after every delivery, which fills the cache. The second copy's key is always computed from
+      // scratch.
       let start = try busyWorld(seed)
       var worlds = [(cached: start, uncached: start)]
       var keysByReference: [ReferenceSearchKey: SearchKey] = [:]
@@ -66,7 +68,8 @@ import Testing
         next += 1
       }
     }
-    // Many delivery orders must share a key, because merging them is the key's purpose.
+    // Many delivery orders must lead to the same key, because the key exists to recognise states
+    // that were already visited.
     if Seeds.fromEnvironment == nil {
       #expect(
         revisitCount * 5 > transitionCount && transitionCount > 1_000,
@@ -74,7 +77,7 @@ import Testing
     }
   }
 
-  @Test func `different commands lead to different search keys`() throws {
+  @Test func `different commands lead to states with different hashes`() throws {
     let world = try busyWorld(3)
     let first = try #require(world.inFlight.first?.id)
     let link = LinkPattern(from: .replica(r1), to: .replica(r2))

@@ -4,7 +4,8 @@ import Testing
 
 @testable import Simulation
 
-/// Compares collections that share storage between copies with plain arrays.
+/// Tests the collections whose copies share storage, by comparing their behaviour with that of
+/// plain arrays.
 @Suite struct `Collections with shared storage` {
   private static let runs = 40
 
@@ -32,7 +33,7 @@ import Testing
     }
   }
 
-  @Test func `a DigestList and its copy keep each digest at its first insertion index`() {
+  @Test func `a DigestList ignores duplicates and keeps insertion order, as does an earlier copy`() {
     let digests = (0..<3_000).map { Digest(of: [UInt8($0 & 255), UInt8($0 >> 8)]) }
     for seed in Seeds.part(0, of: 1, outOf: 4) {
       var random = SplitMix64(seed)

@@ -4,10 +4,13 @@ import Testing
 @testable import PBFT
 @testable import Simulation
 
-/// Checks which stored properties affect equality, hashes and search keys, by replacing one
-/// property at a time with its value from another step of a random run.
+/// Checks which stored properties affect equality, the state hash and the search key (a hash that
+/// ignores time and the order of events).
+///
+/// The tests replace one property at a time with its value from another step of a random run.
 @Suite struct `Comparing states` {
-  /// States from random runs with all optional features, and from VR.
+  /// The successive states of each sample run: random PBFT runs with optional features, a VR run,
+  /// and a run with rules disabled.
   static let runs: [[World]] =
     (1...40).map { (seed: UInt64) in
       var walk = RandomWalk(seed: seed, changingMembers: seed % 3 == 0, mixed: seed % 4 != 0)
@@ -33,7 +36,7 @@ import Testing
       }
   }
 
-  @Test func `a replica's hash and search key depend on all but the listed properties`() {
+  @Test func `a replica's hashes cover every stored property, apart from known exceptions`() {
     let fields: [Field<Replica>] = [
       Field("id", \.id), Field("settings", \.settings), Field("signer", \.signer),
       Field("reporting", \.reporting), Field("lastExecuted", \.lastExecuted),
@@ -68,13 +71,14 @@ import Testing
     #expect(
       fields.missing(from: samples[0][0]) == []
         && epochFields.missing(from: samples[0][0].epochState) == [])
-    // The hash may ignore these properties: the reporting options are constant in a run, `epochEnd`
-    // follows from the state, and only release 0.1 hashes `lastExecutionView`.
+    // The hash ignores three properties. `reporting` is constant during a run, and `epochEnd`
+    // follows from `state`. `lastExecutionView` is hashed only for compatibility with release 0.1.
     #expect(
       (fields + epochFields).ignoredFields(in: samples, by: hash) == [
         "reporting", "epochEnd", "lastExecutionView",
       ])
-    // The search key also ignores clocks, timeout counts and timer tokens.
+    // The search key, which identifies equivalent states, additionally ignores clocks, timeout
+    // counts and timer tokens.
     #expect(
       (fields + epochFields).ignoredFields(in: samples, by: \.situation) == [
         "reporting", "epochEnd", "lastExecutionView", "consecutiveTimeouts", "lastTimerToken",
@@ -97,8 +101,8 @@ import Testing
     firstRelease.compatibility = .first
     #expect(
       fields.ignoredFields(in: [Self.runs.map { $0[0].settings } + [firstRelease]], by: hash) == [])
-    // The cluster, disabled rules and primary order are checked separately below, because setting
-    // one also updates the thresholds and the membership.
+    // `cluster`, `rulesOff` and `primaries` are checked separately below, because setting any of
+    // them also updates the derived vote thresholds and membership.
     #expect(
       fields.missing(from: firstRelease) == [
         "cluster", "rulesOff", "primaries", "needs", "members",
@@ -118,12 +122,12 @@ import Testing
       Field("isExecutedEarly", \.isExecutedEarly), Field("batchIndex", \.batchIndex),
     ]
     let samples = Self.runs.map { $0.flatMap(\.replicas).flatMap(\.log.slots) }
-    // The tallies follow from the votes.
+    // The two vote counts are not in the list, because they are derived from the votes.
     #expect(fields.missing(from: Slot(for: .zero)) == ["prepareTally", "commitTally"])
     #expect(fields.ignoredFields(in: samples, by: hash) == [])
   }
 
-  @Test func `a client's hash and search key depend on all but the listed properties`() {
+  @Test func `a client's hashes cover every stored property, apart from known exceptions`() {
     let fields: [Field<Client>] = [
       Field("id", \.id), Field("settings", \.settings), Field("signer", \.signer),
       Field("outstanding", \.outstanding), Field("replies", \.replies),
@@ -136,8 +140,8 @@ import Testing
     ]
     let samples = Self.runs.map { $0.flatMap(\.clients) }
     #expect(fields.missing(from: samples[0][0]) == [])
-    // The signer is derived from the client's ID, and the search key takes the settings from the
-    // replicas.
+    // Both hashes ignore `signer`, which is derived from the client's ID. The second hash also
+    // ignores `settings`, which the replicas' hashes already cover.
     #expect(fields.ignoredFields(in: samples, by: hash) == ["signer"])
     #expect(
       fields.ignoredFields(in: samples, by: \.situation) == [
@@ -145,7 +149,7 @@ import Testing
       ])
   }
 
-  @Test func `a simulation's equality, hash and search key ignore only the listed properties`() {
+  @Test func `comparing or hashing simulations ignores only the expected properties`() {
     let fields: [Field<World>] = [
       Field("now", \.now), Field("step", \.step), Field("replicas", \.replicas),
       Field("nodes", \.nodes), Field("clients", \.clients), Field("eventQueue", \.eventQueue),
@@ -165,7 +169,7 @@ import Testing
     #expect(outsideOfKey == ["now", "step", "randomStreams", "lastMessageID", "recentDeliveries"])
   }
 
-  @Test func `different messages and adversaries have different hashes`() {
+  @Test func `different messages, and different sets of active faults, have different hashes`() {
     let worlds = Self.runs.flatMap(\.self)
     let messages = Set(worlds.flatMap(\.inFlight).map(\.message))
     #expect(messages.count > 1_000 && Set(messages.map(hash)).count == messages.count)
@@ -185,7 +189,9 @@ import Testing
 /// A stored property that can be copied from one value to another, even if it is read-only.
 private struct Field<Root> {
   let name: String
-  /// Returns `into` with this property taken from `from`, or nil if the property is already equal.
+  /// Copies this property from the first argument to the second, and returns the result.
+  ///
+  /// Returns nil if both already have the same value.
   let copy: (_ from: Root, _ into: Root) -> Root?
 
   init<Value: Equatable>(_ name: String, _ path: KeyPath<Root, Value>) {
@@ -207,7 +213,8 @@ extension Array {
     Set(Mirror(reflecting: value).children.compactMap(\.label)).subtracting(map(\.name))
   }
 
-  /// Returns the names of the fields whose sampled changes never alter `key`.
+  /// Returns the names of the fields that do not affect `key`: replacing the field with its value
+  /// from another state of the same run never changes the key.
   fileprivate func ignoredFields<Root>(in runs: [[Root]], by key: (Root) -> some Equatable) -> Set<
     String
   > where Element == Field<Root> {

@@ -35,8 +35,9 @@ import Testing
     }
   }
 
-  /// Returns the history of a random faulty run that includes a twin replica, and the state after
-  /// each step.
+  /// Returns the history of a random faulty run, and the state after each step.
+  ///
+  /// Near the end, one replica is duplicated (given a twin).
   private func randomHistory(_ seed: UInt64, rounds: Int) throws -> (
     history: History, worlds: [World]
   ) {
@@ -138,13 +139,13 @@ import Testing
     #expect(healed != start && healed.step == start.step + 2)
   }
 
-  @Test func `real and ideal signatures give equal states and hashes`() throws {
+  @Test func `real and simulated signatures give equal states and hashes`() throws {
     var worlds = [Scheme.ed25519, .ideal].map { World(Configuration(seed: 7, scheme: $0)) }
     for command in script.prefix(9) {
       for index in worlds.indices { _ = try worlds[index].perform(command) }
       #expect(worlds[0] == worlds[1] && worlds[0].stateHash == worlds[1].stateHash)
     }
-    // Under either scheme, the hash depends on whether a signature is valid.
+    // With both real and simulated signatures, the hash depends on whether a signature is valid.
     var corrupted = worlds
     let first = try #require(worlds[0].inFlight.first { $0.message.isFromClaimedSender }?.id)
     for index in worlds.indices {
@@ -169,9 +170,9 @@ import Testing
     .rule(.joinWeak, isOn: false), .run(.seconds(3)), .twin(r3, []), .run(.seconds(5)),
   ]
 
-  /// The recorded hash.
+  /// The combined hash of the states that `script` passes through.
   ///
-  /// Update it after a deliberate change to the protocol or to what the hash covers.
+  /// Update this value after a deliberate change to the protocol or to what the state hash covers.
   private let expected = "~84f9f2b6058300cd"
 
   @Test func `a fixed script gives the recorded hash in every process`() throws {

@@ -8,11 +8,13 @@ import Testing
   import FoundationXML
 #endif
 
-/// Each property test unescapes the text by the rules of its format and compares it with the
+/// Tests escaping with random strings.
+///
+/// Each string is escaped, unescaped by the rules of the output format, and compared with the
 /// original.
 @Suite struct `Escaping for output formats` {
-  /// Markup characters, and scalars that can merge with them into one `Character`: joiners,
-  /// combining marks and a prepended sign.
+  /// Markup characters, ordinary text, and Unicode scalars that merge with a neighbour into one
+  /// `Character`, such as joiners and combining marks.
   private static let printable = Array(
     "&<>\"'\\#~={}:%[]*_`|$-+1.) an\t\n\u{200d}\u{301}\u{fe0f}\u{20e3}\u{600}é你😀".unicodeScalars)
 
@@ -24,7 +26,8 @@ import Testing
 
   /// Checks `property` on seeded random strings.
   ///
-  /// It receives each string both raw and with its control scalars replaced by visible escapes.
+  /// The closure receives each string twice: unchanged, and with its control scalars replaced by
+  /// visible escapes.
   private func check(_ property: (_ text: String, _ spelt: String) throws -> Bool) rethrows {
     let alphabet = Self.printable + Self.controls.keys.sorted()
     for seed in Seeds.part(0, of: 1, outOf: 300) {
@@ -37,7 +40,9 @@ import Testing
     }
   }
 
-  /// Removes backslash escapes, or returns nil if a scalar in `special` is unescaped.
+  /// Removes backslash escapes from `text`, or returns nil if a scalar in `special` is not escaped.
+  ///
+  /// The escape `\n` becomes `backslashN`.
   private func unescaped(_ text: String, special: String, backslashN: Unicode.Scalar = "n")
     -> [UInt8]?
   {
@@ -82,7 +87,7 @@ import Testing
     }
   }
 
-  @Test func `text escaped for TAP contains no directive and no line break`() {
+  @Test func `text escaped for TAP test reports has no unescaped # and no line break`() {
     check { text, withVisibleControls in
       unescaped(text.escapedForTAP, special: "#\n")
         == Array(replace("\n", with: #"\n"#, in: withVisibleControls).utf8)

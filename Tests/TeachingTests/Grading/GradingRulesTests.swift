@@ -4,7 +4,8 @@ import Teaching
 import Testing
 
 extension Exercise {
-  /// A short version of exercise 02, whose solution is the `heal` command.
+  /// The text of a small exercise, based on exercise 02, in which the `heal` command ends a network
+  /// partition.
   static let partition = """
     title "Two and two"
     world n=4 seed=1
@@ -41,7 +42,7 @@ extension Exercise {
       ("allow heal", "kill R3", "`crash R3`: crash is not allowed here"),
       ("limit 0 faults", "crash primary", "`crash R0`: 1 replica is faulty"),
     ] as [(String, String, String?)])
-  func `exercise restrictions apply to a command inside any wrapper or alias`(
+  func `a command prefix, suffix or alias cannot bypass an exercise's restrictions`(
     rule: String, line: String, problem: String?
   ) throws {
     let grade = try Exercise(Self.preamble + rule).grade(line)
@@ -49,7 +50,7 @@ extension Exercise {
     #expect(problem.map { grade.problem?.text.contains($0) == true } ?? (grade.problem == nil))
   }
 
-  @Test func `a faulty spare replica counts towards the fault limit once it joins`() throws {
+  @Test func `a crashed standby replica counts towards the fault limit once it joins the cluster`() throws {
     let exercise = try Exercise(
       "world n=4 spare=1\ntask \"t\"\ngoal time 5s and R0 view 1.0\nlimit 0 faults")
     let join = "request admin members 0: +R4\nrun 6s"
@@ -83,7 +84,7 @@ extension Exercise {
     ("delay R0>R3 1s", 4), ("delay R0>R3 1s\nrun 5s", 4),
     ("delay R0>R3 1s\nrun 5s\nrule quorum off", 4), ("delay *>R1 2s\nrun 5s", 3),
   ])
-  func `a "keep" condition needs to hold only until the goals are reached`(
+  func `a condition that a student must maintain matters only until the goals are reached`(
     lines: String, points: Int
   ) throws {
     let exercise = try Exercise(

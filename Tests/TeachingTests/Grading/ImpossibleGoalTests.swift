@@ -2,8 +2,8 @@ import Language
 import Teaching
 import Testing
 
-@Suite struct `An exercise with a goal that cannot fail` {
-  @Test func `an exercise with an impossible condition is rejected, naming the missing setting`()
+@Suite struct `An exercise with a condition that can never hold` {
+  @Test func `an exercise whose condition needs a disabled feature is rejected with a hint`()
     throws
   {
     let scenario = try Scenario(

@@ -5,7 +5,8 @@ import Teaching
 import Testing
 
 @Suite struct `A saved session as a submission` {
-  /// The file that `save` writes after these lines have been typed in an exercise.
+  /// Returns the session file that `save` writes after `typedLines` have been entered in an
+  /// exercise.
   private func session(_ typedLines: [String], of scenarioText: String = Exercise.partition) throws
     -> String
   {
@@ -62,7 +63,7 @@ import Testing
     #expect(try Exercise(Exercise.partition).grade(text).points == 0)
   }
 
-  @Test func `a session from another exercise scores zero and names that exercise`() throws {
+  @Test func `a session saved in another exercise scores zero, and the feedback names that exercise`() throws {
     let text = try session(["heal"], of: "title \"Other\"\ncut R0>R1\ntask \"u\"\ngoal R0 crashed")
     let grade = try Exercise(Exercise.partition).grade(text)
     #expect(grade.points == 0)
@@ -76,7 +77,7 @@ import Testing
   }
 
   @Test(arguments: 2...5 as ClosedRange<UInt64>)
-  func `message IDs in a session refer to the same messages under another seed`(seed: UInt64) throws
+  func `a session that uses message IDs still earns its points when graded with another seed`(seed: UInt64) throws
   {
     let scenarioText = """
       request alice append x a

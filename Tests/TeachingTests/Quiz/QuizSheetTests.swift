@@ -9,7 +9,7 @@ import Testing
   import FoundationXML
 #endif
 
-@Suite struct `Sheets and question banks` {
+@Suite struct `Exporting quizzes as printable sheets and question banks` {
   private static let items: [QuizItem] = {
     var items: [QuizItem] = []
     for seed in UInt64(1)...20 {

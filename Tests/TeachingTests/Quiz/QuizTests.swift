@@ -63,7 +63,7 @@ import Testing
     }
   }
 
-  @Test func `a question on which message triggers execution has exactly one correct choice`()
+  @Test func `the question "which message causes execution?" has exactly one correct choice`()
     throws
   {
     var questionCount = 0
@@ -84,7 +84,7 @@ import Testing
     #expect(questionCount > 10 || Seeds.fromEnvironment != nil, "\(questionCount)")
   }
 
-  @Test func `with MACs or optimisations, the quiz asks only questions that it answers correctly`()
+  @Test func `with MACs or optimisations, the quiz skips questions that do not apply`()
   {
     var askedKinds: Set<QuizKind> = []
     for seed in Seeds.part(0, of: 1, outOf: 200) {
@@ -121,7 +121,7 @@ import Testing
     #expect(texts(3) != texts(4))
   }
 
-  @Test func `the quiz treats known errors in published answer keys as wrong choices`() throws {
+  @Test func `the quiz offers common misconceptions about PBFT as wrong choices`() throws {
     /// Returns the first generated question of `kind` that satisfies `matches`.
     func item(_ kind: QuizKind, where matches: (QuizItem) -> Bool) throws -> QuizItem {
       for seed in UInt64(1)...500 {

@@ -3,9 +3,11 @@ import PBFT
 import Simulation
 import Teaching
 
-/// Computes the answers to quiz questions independently, by counting what the replicas hold.
+/// Computes the answers to quiz questions independently, by counting the messages that the replicas
+/// hold.
 ///
-/// It uses none of the program's thresholds or tallies, nor its computation of O.
+/// This type uses none of the program's thresholds or vote counts, and computes the set O of a
+/// NEW-VIEW itself.
 struct ReferenceAnswers {
   let world: World
   let subject: QuizSubject
@@ -48,8 +50,9 @@ struct ReferenceAnswers {
     }
   }
 
-  /// The smallest intersection of two quorums, found by taking the first and the last 2f + 1
-  /// replicas.
+  /// The size of the smallest intersection of two quorums, as text.
+  ///
+  /// The two quorums are the first and the last 2f + 1 replicas.
   private var overlap: String {
     let size = subject.size ?? 4
     let quorum = 2 * ((size - 1) / 3) + 1
@@ -99,8 +102,8 @@ struct ReferenceAnswers {
     guard let n = subject.sequence, let sender = subject.others.first else { return nil }
     let low = replica.stable.sequence
     if n <= low || n.number > low.number + world.settings.logSize { return "within-watermarks" }
-    // Use the replica's own primary, because some runs shuffle the order of primaries. The question
-    // names the primary.
+    // Use `replica.primary` rather than v mod n, because some runs shuffle the order of primaries.
+    // The question's text says which replica is the primary.
     let isFromPrimary = sender == replica.primary
     switch subject.message {
     case .prePrepare: return isFromPrimary ? "one-pre-prepare" : "from-primary"
@@ -164,7 +167,7 @@ struct ReferenceAnswers {
     }.joined(separator: " ")
   }
 
-  // MARK: Costs
+  // MARK: Message counts
 
   /// Returns how many messages of a kind are sent until all `n` replicas have executed one request.
   static func cost(of kind: Message.Kind, n: Int) -> Int {
