@@ -11,7 +11,9 @@ package struct NetworkSummary: Equatable, Sendable {
   package private(set) var groups: [[LinkEndpoint]] = []
   /// The faults that are not part of the partition.
   package private(set) var otherFaults: [ActiveLinkFault] = []
-  /// Every replica, followed by its second copy while there is one, and then the clients.
+  /// All link endpoints: the replicas, then the clients.
+  ///
+  /// A replica that runs twice is followed directly by its second copy (its twin).
   package let endpoints: [LinkEndpoint]
   package let timeouts: [TimeoutOverride]
   /// The link faults grouped by the command that caused them, the most severe first.
@@ -39,8 +41,8 @@ package struct NetworkSummary: Equatable, Sendable {
     func areConnected(_ first: LinkEndpoint, _ second: LinkEndpoint) -> Bool {
       !isCut(first, second) && !isCut(second, first)
     }
-    // Two instances of one replica never exchange messages, so they may be on the same side or on
-    // different sides.
+    // The two copies of a replica that runs twice have no link between them, so they fit on the
+    // same side or on different sides.
     func areApart(_ first: LinkEndpoint, _ second: LinkEndpoint) -> Bool {
       first.principal == second.principal || (isCut(first, second) && isCut(second, first))
     }

@@ -2,7 +2,7 @@ package import PBFT
 package import Simulation
 
 extension Condition {
-  /// Returns this condition with `replica` in place of the replicas that it refers to.
+  /// Returns the same condition, restricted to the single replica `replica`.
   package func applied(to replica: ReplicaID) -> Condition {
     let scope = Scope.replica(replica)
     return switch self {

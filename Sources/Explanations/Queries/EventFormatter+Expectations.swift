@@ -3,7 +3,7 @@ internal import Language
 internal import PBFT
 package import Simulation
 
-/// Why a condition is not true.
+/// Explains why a condition about the cluster is not true.
 extension EventFormatter {
   /// Explains why a condition is false, in the format of the `why` command: one reason per line,
   /// with causes indented.
@@ -67,8 +67,10 @@ extension EventFormatter {
     }
   }
 
-  /// Explains why sequence number `n` has not reached a milestone at a replica in `scope`, or names
-  /// the other request that it holds.
+  /// Explains why sequence number `n` has not reached the given phase at a replica in `scope`.
+  ///
+  /// If the phase was reached with a request other than the expected one, the result names that
+  /// request.
   private func whyNotReached(
     _ milestone: Milestone?, _ n: SequenceNumber, _ scope: Scope, _ condition: Condition,
     _ name: DigestName?, in world: World
@@ -84,7 +86,7 @@ extension EventFormatter {
     return answer(.milestone(replica, milestone, n), in: world)
   }
 
-  /// Returns the replica that `scope` names, or else the first correct replica at which the
+  /// Returns the replica that `scope` refers to, or else the first correct replica at which the
   /// condition is false.
   private func failingReplica(_ condition: Condition, _ scope: Scope, in world: World) -> ReplicaID?
   {
@@ -145,10 +147,10 @@ extension EventFormatter {
     }
   }
 
-  /// Returns a reason why the scope cannot satisfy a condition, given each replica's `reason`.
+  /// Returns why the replicas in `scope` can never satisfy a condition; nil if they still can.
   ///
-  /// One replica with a reason rules out `.allCorrect`; `.anyCorrect` needs a reason from every
-  /// correct replica.
+  /// The closure `reason` answers this for a single replica. For `.allCorrect` one blocked replica
+  /// is enough, while for `.anyCorrect` every correct replica must be blocked.
   private func blockingReason(
     _ scope: Scope, in world: World, _ reason: (ReplicaSummary) -> String?
   ) -> String? {
@@ -170,7 +172,8 @@ extension EventFormatter {
 }
 
 extension [String] {
-  /// The reasons without their suggested commands, which a learner should find unaided.
+  /// The explanation lines without their suggested commands, so that a student has to find the fix
+  /// unaided.
   package var withoutRemedies: [String] {
     map { $0.replacing(#/ \((try |start with )?`[^`]*`\)/#, with: "") }
   }

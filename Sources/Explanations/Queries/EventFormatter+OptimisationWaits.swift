@@ -5,7 +5,8 @@ internal import Simulation
 
 /// The reasons for waiting that arise with MACs and the optimisations of section 5.
 extension EventFormatter {
-  /// Describes a fact that arises from MACs or an optimisation; nil for any other fact.
+  /// Describes a reason for waiting that arises from MACs or an optimisation; nil for any other
+  /// reason.
   func optimisationClause(_ fact: Reason.Fact) -> String? {
     replyClause(fact) ?? executionClause(fact) ?? macClause(fact)
   }
@@ -99,8 +100,10 @@ extension EventFormatter {
     }
   }
 
-  /// Describes how many replicas vouch for a request and how many PREPAREs are missing, counted as
-  /// on the Quorums tab.
+  /// Describes how many replicas vouch for a request that a backup cannot authenticate, and how
+  /// many more PREPAREs are needed.
+  ///
+  /// The counts match those on the Quorums tab.
   private func vouching(backups: Int, missing: Int) -> String {
     let vouchers: String =
       backups == 0
@@ -123,7 +126,8 @@ extension EventFormatter {
     }
   }
 
-  /// Returns the counts that explain an obstacle, to append to its verb phrase.
+  /// Returns a suffix for `verbPhrase(_:)` with the counts that show why the new primary cannot
+  /// send its NEW-VIEW.
   func details(_ obstacle: NewViewObstacle) -> String {
     switch obstacle {
     case .checkpoint(let holders, let quorum):

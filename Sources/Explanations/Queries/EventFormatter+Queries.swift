@@ -37,7 +37,8 @@ extension EventFormatter {
     return reasons.map(\.trimmed)
   }
 
-  /// Suggests the first remedy as a suffix in parentheses; empty if there is no remedy.
+  /// Returns a suffix in parentheses that suggests the most promising command; empty if no command
+  /// would help.
   private static func suggestion(_ remedies: Remedies) -> String {
     remedies.commands.first.map {
       " (\(remedies.isFirstSufficient ? "try " : "start with ")`\($0.text)`)"
@@ -46,8 +47,8 @@ extension EventFormatter {
 
   /// Formats a chain of reasons as lines.
   ///
-  /// If the first remedy enables a rule that no reason mentions, a last line reports the rule as
-  /// disabled.
+  /// If the first suggested command re-enables a protocol rule that no reason mentions, an extra
+  /// line says that the rule is disabled.
   package func lines(_ reason: Reason, _ remedies: Remedies) -> [String] {
     let lines = lines(reason)
     guard case .rule(let rule, isOn: true)? = remedies.commands.first else { return lines }
@@ -65,8 +66,8 @@ extension EventFormatter {
     world.digest(at: n, of: replica).map { " (\(name(of: $0)))" } ?? ""
   }
 
-  /// Explains how a replica reached a milestone for `n`, from the messages that are still in its
-  /// log.
+  /// Explains how sequence number `n` reached the given phase at a replica, from the messages that
+  /// are still in its log.
   private func whyReached(
     _ milestone: Milestone, _ n: SequenceNumber, _ replica: Replica
   ) -> String {
@@ -76,7 +77,8 @@ extension EventFormatter {
         "\(replica.id) has discarded the messages for \(n.label), because its stable checkpoint "
         + "at \(replica.low.label) covers them"
     }
-    // After DECIDED messages, the slot may hold a proposal other than the executed one.
+    // If the replica executed a batch that others forwarded in DECIDED messages, its log may hold a
+    // different proposal.
     let hasSkippedVotes: Bool =
       replica.settings.forwardsDecisions && n <= replica.lastExecuted
       && replica.phase(of: n) < .committed

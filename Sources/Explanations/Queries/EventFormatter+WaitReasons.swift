@@ -24,7 +24,8 @@ extension EventFormatter {
     return head + (remedy.map { " (try `\($0.text)`)" } ?? "")
   }
 
-  /// Describes a fact briefly, omitting the view that a primary leads.
+  /// Describes one reason for waiting briefly, writing `primary R0` instead of `R0, the primary of
+  /// view 0,`.
   package func brief(_ fact: Reason.Fact) -> String {
     switch fact {
     case .requestMissing(let request, let primary, _):
@@ -42,8 +43,8 @@ extension EventFormatter {
     }
   }
 
-  /// Describes a request's progress at a replica's second instance, as in `R0' has proposed the
-  /// request as seq 1`.
+  /// Describes a request's progress at the second copy of a replica that runs twice, as in `R0' has
+  /// proposed the request as seq 1`.
   package func sentence(_ copy: TwinProgress) -> String {
     let progress =
       switch copy.progress {
@@ -73,7 +74,8 @@ extension EventFormatter {
   private func add(
     _ reason: Reason, under parent: Reason.Fact?, depth: Int, to clauses: inout [Clause]
   ) {
-    // Skip "has not reached this phase" if its only cause is a vote count, which implies it.
+    // Omit the clause "has not reached this phase" if its only cause is too few votes, because the
+    // vote count already says so.
     if case .notYet(let replica, _, _) = reason.fact, reason.causes.count == 1,
       case .votes(_, _, replica, _, _) = reason.causes[0].fact
     {
@@ -83,7 +85,8 @@ extension EventFormatter {
     if let remedy = reason.remedy, Self.isWorthSuggesting(remedy) {
       text += " (try `\(remedy.text)`)"
     }
-    // Repeat a clause only if it appeared without causes earlier and has causes here.
+    // Skip a clause that has already appeared, unless this occurrence is the first that lists its
+    // causes.
     guard !clauses.contains(where: { $0.text == text && ($0.isExplained || reason.causes.isEmpty) })
     else { return }
     clauses.append((text, depth, !reason.causes.isEmpty))
@@ -110,7 +113,7 @@ extension EventFormatter {
       causes.removeAll { if case .elsewhere = $0.fact { true } else { false } }
     default: return ""
     }
-    // A set, because two messages from the same sender may be in flight.
+    // Use a set, because two messages from the same sender may be in flight.
     let senders = Set(causes.compactMap { Self.missingVoter($0, to: recipient) })
     guard missing > 0, senders.count > missing else { return "" }
     let list = Self.list(senders.sorted())
@@ -135,7 +138,7 @@ extension EventFormatter {
     }
   }
 
-  /// Returns false for `run`, which only lets time pass and so needs no suggestion.
+  /// Whether a command is worth suggesting to the user; false for `run`, which only lets time pass.
   private static func isWorthSuggesting(_ remedy: Command) -> Bool {
     if case .run = remedy { false } else { true }
   }
@@ -261,7 +264,7 @@ extension EventFormatter {
     }
   }
 
-  /// Why a view-change timer does not run: `no request is waiting`.
+  /// Explains why a view-change timer is not running, as in `no request is waiting`.
   package func why(_ reason: TimerState.InactiveReason) -> String {
     let f = cluster.faultsTolerated
     let fewer = f == 1 ? "no other replica has" : "fewer than f = \(f) other replicas have"
@@ -277,8 +280,8 @@ extension EventFormatter {
     }
   }
 
-  /// Describes a missing message, shortened to `R2's COMMIT` if the parent fact already names the
-  /// recipient.
+  /// Describes a missing message; the name is shortened to `R2's COMMIT` if the enclosing reason
+  /// `parent` already names the recipient.
   private func clause(
     _ kind: Message.Kind, _ from: Principal, _ to: Principal, _ problem: Reason.DeliveryProblem,
     under parent: Reason.Fact?

@@ -4,8 +4,9 @@ internal import Simulation
 
 /// Descriptions of what a replica still needs for a sequence number, and why each item is missing.
 extension QuorumFormatter {
-  /// Describes what a replica still needs for sequence number `n`, for each instance if the replica
-  /// runs twice.
+  /// Describes what a replica still needs for sequence number `n`.
+  ///
+  /// If the replica runs as two copies (twins), each copy gets a sentence.
   package func missingRequirements(at id: ReplicaID, for n: SequenceNumber) -> String {
     table.columns.indices.filter { table.columns[$0].replica == id }.map { columnIndex in
       let column = table.columns[columnIndex]

@@ -15,7 +15,8 @@ extension QuorumFormatter {
     return start + ", but only digests, so it still needs the result itself"
   }
 
-  /// Describes the status of a reply if a §5.1 optimisation determines it; otherwise returns nil.
+  /// Describes a reply's status when it depends on an optimisation of §5.1; nil if the ordinary
+  /// description applies.
   func sentence(_ status: VoteStatus, in row: ReplyRow, named reply: String) -> String? {
     guard let count = row.count else { return nil }
     let client: ClientID = row.request.client

@@ -9,15 +9,16 @@ extension RequestCost {
       ?? (isAccepted ? "delayed by a view change" : "not accepted yet")
   }
 
-  /// The counts of signatures and of MACs, as in `13 signatures made, 32 checked`, omitting an
-  /// unused kind.
+  /// One text each for the signatures and the MACs, if any were used, as in `13 signatures made, 32
+  /// checked`.
   package var operationTexts: [String] {
     usedOperations.map {
       "\(pluralised($0.counts.computed, $0.noun)) made, \($0.counts.verified) checked"
     }
   }
 
-  /// The whole cost in one line, the longest wording first.
+  /// Alternative one-line summaries of the request's delays, messages and cryptographic operations,
+  /// from longest to shortest.
   package var summaries: [String] {
     let count: String = pluralised(messages.total, "message")
     let long: String = "\(delayText), \(count)"
@@ -40,7 +41,7 @@ extension RequestCost {
 }
 
 extension Cost {
-  /// The total, and the number of messages of each kind.
+  /// The total number of messages, followed by the number of each kind.
   package var label: String {
     "\(total) (\(breakdown))" + (batchSize > 1 ? ", votes shared by \(batchSize) requests" : "")
   }
@@ -50,7 +51,8 @@ extension Cost {
       (requests, .request), (prePrepares, .prePrepare), (prepares, .prepare),
       (commits, .commit), (replies, .reply),
     ]
-    // A read that was never ordered has no other messages.
+    // For a read, omit the kinds with a count of zero, because a read that was never ordered has
+    // only READs and replies.
     let shown: [(count: Int, kind: Message.Kind)] =
       reads == 0 ? parts : [(reads, .read)] + parts.filter { $0.count > 0 }
     return shown.map { "\($0.count) \($0.kind.rawValue)" }.joined(separator: ", ")

@@ -2,7 +2,8 @@ internal import Language
 package import PBFT
 
 extension EventFormatter {
-  /// A rule's sentence for each of its verdicts; nil selects the generic wording.
+  /// The sentences that describe each possible verdict of a protocol rule; nil means that a generic
+  /// sentence is used.
   struct VerdictSentences {
     var accepted: String?
     var kept: String?
@@ -11,21 +12,21 @@ extension EventFormatter {
     /// The reason why the rule is not satisfied yet, if that is worded differently from a
     /// rejection.
     var notYet: String?
-    /// Why a message or a timeout changes nothing.
+    /// The reason why the rule ignores a message or a timeout.
     var ignored: String = "the message contains nothing new"
-    /// Rejection reasons short enough for a table cell, the longest first.
+    /// Alternative short rejection reasons for a table cell, from longest to shortest.
     var brief: [String] = []
   }
 
-  /// Describes a rule's result in one sentence, citing the paper's section unless the message was
-  /// accepted or ignored.
+  /// Describes how a protocol rule decided, in one sentence; it cites the paper's section unless
+  /// the message was accepted or ignored.
   package func sentence(_ result: RuleResult) -> String {
     let reason: String = reason(result)
     guard result.verdict != .accepted, result.verdict != .nothingNew else { return reason }
     return "\(reason) (\(result.rule.source(in: `protocol`).phrase))"
   }
 
-  /// Describes a rule's result without citing the paper, for narrow layouts.
+  /// Describes how a protocol rule decided, without citing the paper, for narrow layouts.
   package func reason(_ result: RuleResult) -> String {
     let facts = RuleValueFormatter(values: result.values, formatter: self)
     let rule = result.rule
@@ -46,7 +47,8 @@ extension EventFormatter {
       ?? "rejected by rule \(rule.name)"
   }
 
-  /// Why a rule rejects a message, the longest wording first; empty for a rule that rejects none.
+  /// Returns alternative short texts, from longest to shortest, for why `rule` rejects a message;
+  /// empty if the rule has no such text.
   package func briefReasons(rejectedBy rule: Rule) -> [String] {
     sentences(of: rule, RuleValueFormatter(values: .none, formatter: self)).brief
   }

@@ -3,7 +3,8 @@ package import PBFT
 internal import Simulation
 
 extension EventFormatter {
-  /// What a replica writes to disk, as the object of a sentence.
+  /// Describes a record that a replica writes to disk, as a noun phrase such as `its VIEW-CHANGE
+  /// for view 1`.
   func contents(of record: StableRecord, at replica: ReplicaID) -> String {
     let digest: String = record.digest.map(name(of:)) ?? ""
     let view: String = record.view.map { label($0) } ?? ""
@@ -39,7 +40,8 @@ extension EventFormatter {
     }
   }
 
-  /// What a replica writes to its disk, as the trace prints it: `its PREPARE v0 n1 A`, `its VIEW-CHANGE v1`.
+  /// Labels a record that a replica writes to disk, in the trace's notation, as in `its PREPARE v0
+  /// n1 A`.
   package func short(_ record: StableRecord, of replica: ReplicaID) -> String {
     let digest = record.digest.map(name(of:)) ?? ""
     let view = record.view.map(\.description) ?? ""

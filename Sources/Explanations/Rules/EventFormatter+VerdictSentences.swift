@@ -3,7 +3,8 @@ internal import PBFT
 internal import Simulation
 
 extension EventFormatter {
-  /// How each rule's results are worded.
+  /// Returns the sentence for each possible verdict of `rule`, filled in with the values in
+  /// `facts`.
   func sentences(of rule: Rule, _ facts: RuleValueFormatter) -> VerdictSentences {
     switch rule {
     case .authentic where settings.usesMACs:
@@ -954,10 +955,10 @@ extension EventFormatter {
     }
   }
 
-  /// Returns the sentences for choosing a new view's checkpoint.
+  /// Returns the sentences for the rule that chooses a new view's starting checkpoint.
   ///
-  /// A checkpoint needs f + 1 replicas that hold it and a quorum that has not moved past it;
-  /// `facts` reports the count that failed.
+  /// At least f + 1 replicas must hold the checkpoint, and a quorum must not have moved past it. If
+  /// either test fails, `facts` has the count for that test.
   private func checkpointChoice(_ facts: RuleValueFormatter) -> VerdictSentences {
     let checkpoint: String = "the checkpoint at \(facts.n)"
     let holdersText: String = "\(facts.tally(.vouching, "replicas")) hold \(checkpoint)"
@@ -982,7 +983,7 @@ extension EventFormatter {
       : "the claim for \(facts.n) is repeated or is not from an earlier view"
   }
 
-  /// Why a vote that does not match the accepted PRE-PREPARE is not counted.
+  /// Explains that a vote is not counted because its digest differs from the accepted PRE-PREPARE.
   private func mismatch(_ kind: String, _ facts: RuleValueFormatter) -> String {
     guard facts[.held] != nil else {
       return "the \(kind) does not count, because its digest does not match the PRE-PREPARE"
@@ -992,8 +993,8 @@ extension EventFormatter {
       + "is for \(facts.digest(.held))"
   }
 
-  /// Returns a suffix that names the watermarks around n; empty if they are unknown or n is outside
-  /// them.
+  /// Returns a suffix saying that the sequence number is within the watermarks h and H; empty if it
+  /// is not, or if they are unknown.
   private func watermarksSuffix(_ facts: RuleValueFormatter) -> String {
     guard let low = facts[.low], let high = facts[.high], let n = facts[.n], low < n, n <= high
     else { return "" }
