@@ -73,8 +73,8 @@ package struct Cell: Hashable, Sendable {
   /// Whether the cell is the second half of a character that is two columns wide.
   package var isRightHalf: Bool { high >> 42 & 3 == Part.right.rawValue }
 
-  /// Whether terminals disagree on the character's width; ``CellBuffer/portable`` replaces such
-  /// characters.
+  /// Whether terminals disagree on the character's width; ``CellBuffer/withPortableWidths``
+  /// replaces such characters.
   package var hasAmbiguousWidth: Bool { high >> 44 & 1 == 1 }
 
   /// Whether the cell holds just a space, in any style.

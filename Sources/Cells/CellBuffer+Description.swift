@@ -1,5 +1,5 @@
 extension CellBuffer {
-  /// The rows from top to bottom, without their trailing blanks.
+  /// The buffer as plain text: one line for each row, without trailing spaces.
   package var text: String {
     var bytes: [UInt8] = []
     for y in 0..<size.rows {

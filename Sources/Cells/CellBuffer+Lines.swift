@@ -23,7 +23,7 @@ extension CellBuffer {
   /// - Parameters:
   ///   - region: The outer bounds of the border.
   ///   - title: The title, which starts one column after the left corner and is truncated to fit.
-  ///   - lines: The line glyphs: ``Glyphs/light``, or ``Glyphs/heavy`` for a focused box.
+  ///   - lines: The line glyphs: ``Glyphs/lightLines``, or ``Glyphs/heavyLines`` for a focused box.
   ///   - style: The style of the border; the title keeps its own styles.
   ///   - ellipsis: The character that ends a truncated title.
   /// - Returns: The region inside the border.

@@ -1,8 +1,9 @@
 extension CellBuffer {
   /// A copy of the buffer that has the same column layout on every terminal.
   ///
-  /// Terminals disagree on the width of some characters. So a flag becomes two letters, a keycap
-  /// its digit, an emoji sequence its first emoji, and decomposed Hangul question marks.
+  /// Terminals disagree on the width of some characters, so these are replaced. A flag becomes two
+  /// letters, a keycap becomes its digit, an emoji sequence becomes its first emoji, and decomposed
+  /// Hangul becomes question marks.
   package var portable: CellBuffer {
     var buffer = self
     for index in cells.indices where cells[index].hasAmbiguousWidth {

@@ -36,7 +36,7 @@ extension CellBuffer {
     for span in spans {
       for grapheme in Graphemes(span.text, span.style) {
         guard used + grapheme.columns <= availableWidth else {
-          // A wide character can leave one column free.
+          // If a two-column character did not fit, blank the one column that remains.
           if used < availableWidth { self[position.x + used, position.y] = Cell(" ", span.style) }
           if let ellipsis, availableWidth > 0 {
             end(with: ellipsis, position.x + availableWidth - 1, position.y)

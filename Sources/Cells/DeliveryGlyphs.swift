@@ -3,9 +3,11 @@
 ///
 /// Each symbol has its own shape, so that nothing depends on colour.
 package struct DeliveryGlyphs: Hashable, Sendable {
-  /// The message arrived and was counted.
+  /// The symbol for a message that arrived and took effect, such as a vote that counts towards a
+  /// quorum.
   package var counted: Unicode.Scalar
-  /// The message arrived and was stored, but does not count at present.
+  /// The symbol for a message that arrived and was stored, but does not currently count towards a
+  /// quorum.
   package var kept: Unicode.Scalar
   /// The message arrived too late to matter, or contained nothing new.
   package var late: Unicode.Scalar
@@ -28,7 +30,8 @@ package struct DeliveryGlyphs: Hashable, Sendable {
   package var copied: Unicode.Scalar
   /// The line of the arrow for a message that the network duplicated.
   package var copiedPath: Unicode.Scalar
-  /// The mark before the arrowhead of a message that a later message on the same link overtook.
+  /// The symbol before a right-pointing arrowhead if the message was overtaken by a later one on
+  /// the same link.
   package var overtakenRight: Unicode.Scalar
   package var overtakenLeft: Unicode.Scalar
 
@@ -46,6 +49,6 @@ package struct DeliveryGlyphs: Hashable, Sendable {
 }
 
 extension Glyphs {
-  /// The marks for what happened to a message, on every tab.
+  /// The symbols that every tab uses for a message's delivery status.
   package var delivery: DeliveryGlyphs { isASCII ? .ascii : .unicode }
 }

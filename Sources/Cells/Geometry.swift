@@ -37,7 +37,8 @@ package struct Position: Hashable, Sendable {
 
   package static let zero = Position(x: 0, y: 0)
 
-  /// The position some columns to the right and some rows down; negative numbers go left and up.
+  /// Returns the position moved right by `columns` and down by `rows`; negative numbers move left
+  /// and up.
   package func moved(right columns: Int = 0, down rows: Int = 0) -> Position {
     Position(x: x + clamped(columns), y: y + clamped(rows))
   }

@@ -83,9 +83,9 @@ package struct Glyphs: Hashable, Sendable {
   package var arrowDown: Unicode.Scalar
   /// Marks a message that is held on a link until it is released.
   package var held: Unicode.Scalar
-  /// The path of a message where the link is cut or slow.
+  /// The horizontal dashed line for a message's path over a link that is cut or slow.
   package var dashed: Unicode.Scalar
-  /// The lane of a replica or client with a faulty link.
+  /// The vertical dashed line for the lifeline of a replica or client that has a faulty link.
   package var dashedDown: Unicode.Scalar
 
   // MARK: Running

@@ -27,9 +27,10 @@ struct Grapheme {
   }
 }
 
-/// The characters of a text from left to right.
+/// The graphemes of a text from left to right.
 ///
-/// A letter keeps its first four marks and an emoji its first ten scalars, however many there are.
+/// A letter keeps at most four combining marks, and an emoji at most ten scalars; the rest are
+/// dropped.
 struct Graphemes: Sequence, IteratorProtocol {
   private let text: String
   private let style: Style
@@ -106,13 +107,13 @@ struct Graphemes: Sequence, IteratorProtocol {
 }
 
 extension String {
-  /// The columns the text takes in a ``CellBuffer``.
+  /// The number of terminal columns that the text occupies.
   package var columns: Int {
     if utf8.allSatisfy({ $0 < 0x80 }) { return utf8.count }
     return Graphemes(self).reduce(0) { $0 + $1.columns }
   }
 
-  /// The beginning of the text, as much as fits into a number of columns.
+  /// Returns the longest prefix of the text that is at most `columns` wide.
   package func prefix(columns: Int) -> String {
     var graphemes = Graphemes(self)
     var (end, used) = (startIndex, 0)
@@ -123,7 +124,7 @@ extension String {
     return String(self[..<end])
   }
 
-  /// The end of the text, as much as fits into a number of columns.
+  /// Returns the longest suffix of the text that is at most `columns` wide.
   package func suffix(columns: Int) -> String {
     var graphemes = Graphemes(self)
     var remainingColumns = self.columns

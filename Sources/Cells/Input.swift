@@ -1,4 +1,5 @@
-/// An input event for the screen; there is no other kind of input.
+/// An event that the full-screen interface handles: a key, the mouse, a terminal report, a timeout
+/// or a signal.
 package enum Input: Hashable, Sendable {
   case key(Key)
   case mouse(Mouse)
@@ -58,13 +59,13 @@ package struct Mouse: Hashable, Sendable {
 
 /// Why the system asks a program to end.
 package enum QuitReason: Hashable, Sendable {
-  /// Ctrl-C, SIGINT.
+  /// The user pressed Ctrl-C (SIGINT).
   case interrupt
   /// Another process asked the program to end with SIGTERM.
   case terminate
   /// The terminal was closed or disconnected (SIGHUP).
   case hangUp
-  /// Ctrl-\, SIGQUIT.
+  /// The user pressed Ctrl-\ (SIGQUIT).
   case quit
   /// Another signal that ends a program, by its number.
   case signal(Int32)

@@ -4,7 +4,7 @@ package struct LabelPlacer: Sendable {
   private let region: Region
   private var taken: [Region]
 
-  /// The free columns between two labels in a row.
+  /// The minimum number of empty columns between two labels on the same row.
   private let gap: Int
 
   package init(_ region: Region, obstacles: [Region], gap: Int = 1) {
@@ -16,7 +16,7 @@ package struct LabelPlacer: Sendable {
   /// - Parameters:
   ///   - width: The label's width in columns.
   ///   - cell: The cell that the label must cover.
-  ///   - lead: The preferred fraction of the label to the left of the cell.
+  ///   - leftFraction: The fraction of the label's width that should preferably be left of `cell`.
   /// - Returns: The label's region, or nil if there is no free position.
   package mutating func claim(width: Int, over cell: Position, lead: Double) -> Region? {
     let preferredOffset: Int = Int((Double(width - 1) * lead).rounded())

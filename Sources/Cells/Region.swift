@@ -72,7 +72,7 @@ package struct Region: Hashable, Sendable {
 }
 
 extension Region {
-  /// The leftmost columns, and the rest.
+  /// Splits the region into its `count` leftmost columns and the rest.
   package func split(left count: Int) -> (left: Region, rest: Region) {
     let cut = min(max(count, 0), columns)
     return (
@@ -81,13 +81,13 @@ extension Region {
     )
   }
 
-  /// The rightmost columns, and the rest.
+  /// Splits the region into its `count` rightmost columns and the rest.
   package func split(right count: Int) -> (right: Region, rest: Region) {
     let halves = split(left: columns - min(max(count, 0), columns))
     return (halves.rest, halves.left)
   }
 
-  /// The topmost rows, and the rest.
+  /// Splits the region into its `count` top rows and the rest.
   package func split(top count: Int) -> (top: Region, rest: Region) {
     let cut = min(max(count, 0), rows)
     return (
@@ -96,7 +96,7 @@ extension Region {
     )
   }
 
-  /// The bottom rows, and the rest.
+  /// Splits the region into its `count` bottom rows and the rest.
   package func split(bottom count: Int) -> (bottom: Region, rest: Region) {
     let halves = split(top: rows - min(max(count, 0), rows))
     return (halves.rest, halves.top)

@@ -1,6 +1,6 @@
 /// A straight line from the middle of one cell to the middle of another.
 package struct Segment: Hashable, Sendable {
-  /// Which dots of a line are drawn.
+  /// The stroke pattern of a line.
   package enum Pattern: Hashable, Sendable {
     case solid, dashed, dotted
   }
@@ -10,13 +10,16 @@ package struct Segment: Hashable, Sendable {
 
   package init(from start: Position, to end: Position) { (self.start, self.end) = (start, end) }
 
-  /// The cell at a fraction of the way, from 0 to 1.
+  /// Returns the cell at `fraction` along the segment, where 0 is the start and 1 is the end.
   package func cell(at fraction: Double) -> Position {
     let (x, y): (Int, Int) = dot(at: fraction)
     return Position(x: x >> 1, y: y >> 2)
   }
 
-  /// Returns cells sampled along the segment within `distance` of `fraction`, the nearest first.
+  /// Returns cells of the segment near the point at `fraction`, the nearest first.
+  ///
+  /// Both `fraction` and `distance` are fractions of the segment's length, which is sampled in
+  /// steps of one tenth.
   package func cells(near fraction: Double, within distance: Double) -> [Position] {
     let tenths: [Int] = (0...Int(distance * 10)).flatMap { [$0, -$0] }
     let offsets: [Double] = tenths.map { Double($0) / 10 }
@@ -91,7 +94,8 @@ extension CellBuffer {
     let isSteep: Bool = abs(width) <= 2 * abs(height)
     let count: Int = max(isSteep ? abs(height) : abs(width), 1)
     let slant: Unicode.Scalar = 2 * abs(width) < abs(height) ? "|" : width * height > 0 ? "\\" : "/"
-    // For a shallow line, these characters show its height within a row, from top to bottom.
+    // For a nearly horizontal line, these characters show where the line crosses a cell, from top
+    // to bottom.
     let levels: [Unicode.Scalar] = ["'", "-", "-", "."]
     for index in 0...count where part.contains(Double(index) / Double(count)) {
       let (x, y): (Int, Int) = segment.dot(at: Double(index) / Double(count))

@@ -1,4 +1,5 @@
-/// The meaning of a cell, such as "a PREPARE" or "selected", used as an index into a ``Theme``.
+/// The semantic category of a cell, such as "a PREPARE" or "selected", which a ``Theme`` maps to
+/// colours.
 ///
 /// This module defines only ``plain``. Drawing code adds its own roles in an extension, as in
 /// `static let prepare = Role(7)`.
@@ -13,7 +14,7 @@ package struct Role: RawRepresentable, Hashable, Sendable {
   package static let plain = Role(0)
 }
 
-/// The ways to make text stand out that need no colour.
+/// Text attributes other than colour, such as bold and underline.
 package struct Emphasis: OptionSet, Hashable, Sendable {
   package let rawValue: UInt8
 

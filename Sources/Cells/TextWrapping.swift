@@ -18,7 +18,8 @@ extension [Span] {
     return lines
   }
 
-  /// How many characters make the next line, and how many blanks after it are dropped.
+  /// Returns the number of characters on the next line, and the number of spaces to drop after that
+  /// line.
   private static func nextBreak(
     of graphemes: ArraySlice<Grapheme>, width: Int
   ) -> (line: Int, blanks: Int) {

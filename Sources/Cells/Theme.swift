@@ -2,7 +2,7 @@
 package enum ColourDepth: Int, Comparable, CaseIterable, Sendable {
   /// Only bold, reverse and underline.
   case none
-  /// The eight or sixteen colours that users set to their own taste.
+  /// The basic eight or sixteen ANSI colours, which users can customise in their terminal.
   case sixteen
   /// The 256-colour palette, whose entries from 16 up are the same on all terminals.
   case indexed256
@@ -34,7 +34,8 @@ package struct TextAttributes: Hashable, Sendable {
   package static let standard = TextAttributes()
 }
 
-/// Maps each role to text attributes, with one table for each colour depth.
+/// Maps each `Role` (a semantic category of text) to text attributes, with one table for each
+/// colour depth.
 ///
 /// The module that defines the roles supplies the tables. A role without an entry looks like
 /// ``Role/plain``, and an empty table gives the terminal's default colours.
@@ -65,8 +66,8 @@ package struct Theme: Hashable, Sendable {
 
   /// Returns the text attributes for a style at a colour depth.
   ///
-  /// The style's emphasis is added to the role's, except that two reverses cancel out, so that a
-  /// selection stands out even in reversed text.
+  /// The style's emphasis is added to the emphasis that the theme gives its role. If both are
+  /// reverse video they cancel out, so that a selection stands out even in reversed text.
   package func attributes(for style: Style, depth: ColourDepth) -> TextAttributes {
     let table =
       switch depth {

@@ -24,8 +24,8 @@ extension Unicode.Scalar {
     case 0x3041..<0x3097, 0x30A0..<0x3100, 0x3400..<0x4DC0, 0x4E00..<0xA000, 0xAC00..<0xD7A4:
       return .two
     case ..<0xA0: return .none
-    // Hangul vowels and finals merge into the preceding syllable; the hexagrams were one column
-    // wide until 2024.
+    // Hangul vowels and final consonants merge into the preceding syllable. The Yijing hexagram
+    // symbols were one column wide until 2024, so terminals disagree on them.
     case 0x1160..<0x1200, 0xD7B0..<0xD800, 0x3248..<0x3250, 0x4DC0..<0x4E00, 0x303F:
       return .ambiguous
     default: break
@@ -61,9 +61,10 @@ extension Unicode.Scalar {
     }
   }
 
-  /// Whether the scalar is in a common range whose members never combine with each other.
+  /// Whether the scalar is in one of the common Unicode ranges whose scalars never combine with
+  /// each other.
   ///
-  /// This is a quick, conservative test, which is false for many scalars that do not combine.
+  /// This is a fast path: a false result does not mean that the scalar combines.
   var standsAlone: Bool {
     switch value {
     case 0x20..<0x7F, 0xA0..<0xAD, 0xAE..<0x300, 0x370..<0x483, 0x2010..<0x2028: true

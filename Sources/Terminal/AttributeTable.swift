@@ -6,7 +6,7 @@ struct AttributeTable {
   /// The number of colours that the terminal supports; 0 if it is monochrome.
   let colours: Int
 
-  /// The colour depth that selects which of a theme's tables to use.
+  /// The terminal's colour depth, which determines the palette that a theme uses.
   var depth: ColourDepth {
     switch colours {
     case 256...: .indexed256

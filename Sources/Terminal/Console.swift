@@ -64,7 +64,7 @@ package struct Console: ~Copyable {
     return decoder.takeBackground()
   }
 
-  /// Makes the next frame repaint the whole screen, as for Ctrl-L.
+  /// Makes the next frame repaint the whole screen, for example after the user presses Ctrl-L.
   package mutating func redraw() { displayedFrame = nil }
 
   /// Restores the terminal to its original state.
@@ -72,8 +72,8 @@ package struct Console: ~Copyable {
 }
 
 extension QuitReason {
-  /// Ends the process with the original signal, so that the shell sees 130 for Ctrl-C and 143 for
-  /// SIGTERM.
+  /// Ends the process with the signal that caused the quit, so that the shell sees exit status 130
+  /// for Ctrl-C and 143 for SIGTERM.
   ///
   /// Close the console before calling this.
   package func die() -> Never { ct_die(signal) }

@@ -2,10 +2,10 @@ internal import Cells
 
 /// Decodes the bytes that a terminal sends into input events.
 ///
-/// It is a value without a clock: the same bytes and pauses give the same inputs, however the bytes
-/// were split on their way. A sequence that it does not understand is skipped whole, and Escape
-/// always starts a new sequence, so that earlier bytes cannot swallow a later key. The grammar is
-/// that of ECMA-48, with xterm's reports and markers.
+/// The decoder reads no clock: the same bytes and timeouts give the same inputs, however the bytes
+/// are split into chunks. An unknown escape sequence is skipped entirely. ESC always starts a new
+/// sequence, so that an unfinished sequence cannot consume a later key press. The grammar is that
+/// of ECMA-48, plus xterm's reports and paste markers.
 struct InputDecoder {
   /// The decoded inputs that have not been returned yet.
   private var inputs: [Input] = []
@@ -18,8 +18,9 @@ struct InputDecoder {
   private var mouse = MouseDecoder()
   /// The first bytes of the terminal reply that is being received; empty outside a reply.
   private var replyBytes: [UInt8] = []
-  /// Whether a query to the terminal is unanswered, so that an ESC more likely starts the reply
-  /// than is a key press.
+  /// Whether a query to the terminal is still unanswered.
+  ///
+  /// If so, an ESC byte is more likely to be the start of the reply than the Escape key.
   var awaitsReply = false
 
   private enum State {
@@ -64,7 +65,8 @@ struct InputDecoder {
   /// How long to wait for the next byte before an unfinished sequence counts as complete; nil if
   /// none is unfinished.
   var sequenceTimeout: Duration? {
-    // Wait long during a paste, so that delayed pasted text is not mistaken for key presses.
+    // Use a long timeout during a paste, so that pasted text that arrives late is not mistaken for
+    // key presses.
     if pasted != nil { return .seconds(10) }
     // The Escape key sends ESC alone, whereas the rest of a sequence follows at once or after a
     // short network delay.

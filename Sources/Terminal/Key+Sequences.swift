@@ -2,7 +2,8 @@ internal import Cells
 
 /// Maps the bytes and escape sequences that a terminal sends to keys.
 extension Key {
-  /// Creates the key for a typed character; most control codes become Ctrl plus a character.
+  /// Creates the key for a typed character; most control codes map to a Ctrl combination, such as
+  /// code 1 to Ctrl-A.
   init(typed scalar: Unicode.Scalar) {
     switch scalar.value {
     case 8, 127: self = .backspace
@@ -27,7 +28,7 @@ extension Key {
   /// Creates the key for a control sequence (`ESC [`) from its final byte and parameters; nil if
   /// unsupported.
   ///
-  /// The second parameter encodes the modifiers: 1, plus 1 for Shift, 2 for Alt and 4 for Ctrl.
+  /// The sequence's second parameter is 1 plus the sum of the modifiers (Shift 1, Alt 2, Ctrl 4).
   /// Shift is ignored, and any other modifier gives nil.
   init?(control last: UInt8, _ numbers: [Int]) {
     guard numbers.count < 3, numbers.count < 2 || numbers[1] == 1 || numbers[1] == 2 else {

@@ -7,13 +7,14 @@ struct MouseDecoder {
 
   /// Decodes xterm's button code, column and row; returns nil for an unsupported event.
   ///
-  /// SGR reports supply `isRelease`. For legacy reports it is nil, and button code 3 means a
-  /// release.
+  /// Reports in xterm's extended (SGR) format supply `isRelease`. For legacy reports `isRelease` is
+  /// nil, and button code 3 means a release.
   mutating func event(_ numbers: [Int], isRelease: Bool? = nil) -> Mouse? {
     guard numbers.count == 3, numbers.allSatisfy({ $0 >= 0 }), numbers[0] < 128 else { return nil }
     let position = Position(x: numbers[1] - 1, y: numbers[2] - 1)
     guard position.x >= 0, position.y >= 0 else { return nil }
-    // 4, 8 and 16 are Shift, Alt and Ctrl; 32 is a motion, 64 the wheel.
+    // In the button code, the bits 4, 8 and 16 mean Shift, Alt and Ctrl, 32 means motion, and 64
+    // means the wheel.
     let button: Mouse.Button
     switch numbers[0] & 0b1100_0011 {
     case 0: button = .left

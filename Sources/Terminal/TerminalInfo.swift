@@ -3,7 +3,7 @@ package import Cells
 
 /// The terminal's apparent capabilities, detected without drawing on it.
 package struct TerminalInfo: Sendable {
-  /// The character encoding in which the terminal is written to.
+  /// The character encoding of the output to the terminal.
   package enum Encoding: String, Sendable {
     case utf8 = "UTF-8", latin1 = "Latin-1", ascii = "ASCII"
   }
@@ -18,7 +18,7 @@ package struct TerminalInfo: Sendable {
   package let error: ConsoleError?
   /// The terminal's size; zero if the terminal does not report it.
   package let size: Size
-  /// The number of colours in the terminal's description.
+  /// The number of colours that the terminal's terminfo description lists.
   package let colours: Int
   /// The output encoding, taken from the locale.
   package let encoding: Encoding

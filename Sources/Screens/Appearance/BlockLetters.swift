@@ -22,14 +22,18 @@ struct BlockLetters {
   /// The width of the text in dots.
   var width: Int { rows.first?.count ?? 0 }
 
-  /// Returns the largest dot size in cells at which a text `width` dots wide fits, or nil if none
-  /// does.
+  /// Returns the largest size of one dot, in cells, at which text that is `width` dots wide fits
+  /// into `size`.
+  ///
+  /// The result is nil if the text does not fit even with one cell per dot.
   static func scale(in size: Size, width: Int) -> (columns: Int, rows: Int)? {
     scales.last { width * $0.columns <= size.columns && height * $0.rows <= size.rows }
   }
 
-  /// The possible dot sizes; a cell is about twice as high as wide, and dots over eight columns
-  /// gain nothing.
+  /// The possible sizes of one dot, in cells.
+  ///
+  /// Most look roughly square, since a cell is about twice as high as it is wide. Dots wider than
+  /// eight columns would be no easier to read.
   private static let scales: [(columns: Int, rows: Int)] = [
     (1, 1), (2, 1), (3, 2), (4, 2), (6, 3), (8, 4),
   ]

@@ -1,8 +1,8 @@
 package import Cells
 package import Language
 
-/// The user's preferences for the screen, the mouse and the keys; nil leaves a choice to the
-/// program.
+/// The user's preferences for the screen, the mouse and the key bindings; a nil property means the
+/// default.
 package struct DisplayPreferences: Sendable {
   /// The colour theme; if none is set, it matches the terminal's light or dark background.
   package var theme: Theme?

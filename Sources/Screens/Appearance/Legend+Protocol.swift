@@ -5,7 +5,8 @@ internal import PBFT
 
 /// The sections of the legend that depend on the protocol.
 extension LegendDrawing {
-  /// The messages of the running protocol, each with its purpose.
+  /// The legend entries for the running protocol's message types: each type's abbreviation and
+  /// purpose.
   var messageKindEntries: [(mark: Span, meaning: String)] {
     Message.Kind.all(under: settings).map { (kind: Message.Kind) in
       let text: String = scene.cluster.replacingFormulas(in: purpose(of: kind))
@@ -13,8 +14,8 @@ extension LegendDrawing {
     }
   }
 
-  /// Describes the purpose of a kind of message and, for PBFT's COMMIT and REPLY, how many are
-  /// needed.
+  /// Returns the purpose of a kind of message; for PBFT's COMMIT and REPLY, the text includes the
+  /// quorum size.
   private func purpose(of kind: Message.Kind) -> String {
     let purpose: String = formatter.purpose(of: kind)
     guard settings.protocol.hasCertificates else { return purpose }

@@ -51,7 +51,7 @@ struct LegendDrawing: Drawing {
 }
 
 extension Span {
-  /// A symbol or a word that the legend explains.
+  /// Returns a span that shows a glyph in the legend's symbol column.
   static func symbol(_ glyph: Unicode.Scalar, _ style: Style = Style(.key)) -> Span {
     Span(Screens.text(glyph), style)
   }

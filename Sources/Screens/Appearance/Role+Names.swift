@@ -1,7 +1,7 @@
 package import Cells
 package import PBFT
 
-/// The roles that the tabs draw with; a theme maps each role to colours.
+/// The semantic categories of text that the tabs draw; a theme maps each one to colours.
 extension Role {
   /// Dimmed text of secondary importance.
   package static let quiet = Role(1)
@@ -32,13 +32,14 @@ extension Role {
   package static let lesson = Role(17)
   /// The program's response to a key press or a command.
   package static let notice = Role(18)
-  /// The first of four colours that requests A, B, C, … take in rotation.
+  /// The first of four colours that are assigned in turn to the requests labelled A, B, C, ….
   package static let digestA = Role(19)
   package static let digestB = Role(20)
   package static let digestC = Role(21)
   package static let digestD = Role(22)
 
-  /// Creates the role for the request whose label has this index (0 for A), or `plain` for nil.
+  /// Creates the colour role for a request from the index of its letter (0 for A, 1 for B); nil
+  /// gives `plain`.
   package init(request index: Int?) {
     self = index.map { [.digestA, .digestB, .digestC, .digestD][$0 % 4] } ?? .plain
   }

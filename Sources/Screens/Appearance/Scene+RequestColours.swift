@@ -4,10 +4,12 @@ internal import Explanations
 internal import PBFT
 internal import Simulation
 
-/// Gives each request the same label and colour on every tab.
+/// Shows each request with the same letter (A, B, …) and colour on every tab.
 extension Scene {
-  /// Returns the colour role of a request; a digest without a label is coloured by its index in
-  /// `others`, if listed.
+  /// Returns the colour role of the request with this digest.
+  ///
+  /// The colour follows the request's letter (A, B, …). A digest without a letter is coloured by
+  /// its index in `unlabelledDigests`, or else is plain.
   func role(of digest: Digest?, among others: [Digest] = []) -> Role {
     guard let digest, digest != Batch.null.digest,
       let index = formatter.digests.firstIndex(of: digest) ?? others.firstIndex(of: digest)
@@ -15,7 +17,8 @@ extension Scene {
     return Role(request: index)
   }
 
-  /// Returns a request's label on a background of the request's colour; empty if `digest` is nil.
+  /// Returns the letter (A, B, …) that labels a request, on a background of the request's colour;
+  /// empty if `digest` is nil.
   func badge(_ digest: Digest?, padded: Bool = true) -> Span {
     guard let digest else { return Span("") }
     let name: String = requestLabel(digest)
@@ -23,7 +26,8 @@ extension Scene {
       padded && name.utf8.count < 3 ? " \(name) " : name, Style(role(of: digest), .reverse))
   }
 
-  /// Colours the labels of these requests wherever they occur in a program-generated text.
+  /// Splits a program-generated text into spans, so that the letter (A, B, …) of each given request
+  /// has that request's colour.
   func colouring(_ digests: [Digest], in span: Span) -> [Span] {
     guard !digests.isEmpty else { return [span] }
     let names: [String] = digests.map(requestLabel)
@@ -43,8 +47,9 @@ extension Scene {
     return spans
   }
 
-  /// Colours the request labels in a message's description, skipping the message's name and set
-  /// names such as P.
+  /// Colours the letters (A, B, …) that label requests in a message's description.
+  ///
+  /// The message's name and the names of sets, such as P in a VIEW-CHANGE, are left as they are.
   func colouring(_ message: Message, in span: Span) -> [Span] {
     let (digests, separator): ([Digest], Character) =
       switch message {

@@ -57,13 +57,14 @@ package enum Themes {
     name: "mono", indexed256: monochrome.map { TextAttributes(emphasis: $0) },
     sixteen: monochrome.map { TextAttributes(emphasis: $0) }, monochrome: monochrome)
 
-  /// A theme's colours as indices into the 256-colour palette; all are 16 or above, so the same on
-  /// every terminal.
+  /// A theme's colours as indices into the 256-colour palette.
+  ///
+  /// All indices are 16 or above, because those colours are the same on every terminal.
   private struct Colours {
     let plain, quiet, headerText, headerBackground, frame, focus: UInt8
     let prePrepare, prepare, commit, viewChange, fault, client: UInt8
     let maintenance, leader, label, key, lesson: UInt8
-    /// The four colours that requests take in rotation.
+    /// The four colours that are assigned to requests in turn.
     let digests: [UInt8]
   }
 
@@ -125,7 +126,8 @@ package enum Themes {
     return (0...Role.digestD.rawValue).map { attributesByRole[Role($0)] ?? .standard }
   }()
 
-  /// The emphasis of each role without colour; phases are then distinguished by letters and shapes.
+  /// The emphasis of each `Role` on a screen without colour, where letters and shapes distinguish
+  /// the protocol phases.
   private static let monochrome: [Emphasis] = [
     [], [], [.reverse, .bold], [.reverse, .bold, .underline], [], .bold,
     [], [], [], [], .bold, [], [], [], .bold, .underline, .bold, .bold, .bold,

@@ -1,6 +1,7 @@
 internal import PromptLanguage
 
-/// `help COMMAND`, for commands, their aliases and the actions of keys.
+/// Implements `help TOPIC`, where the topic is a command, a command alias or the name of a key
+/// binding.
 extension Model {
   mutating func showHelp(on topic: String) -> UpdateEffect {
     if topic.isEmpty || topic.lowercased() == "keys" {
@@ -21,7 +22,8 @@ extension Model {
     if topic == "commands" { return Self.commandList }
     let firstWord: String = String(topic.prefix { $0 != " " })
     let guide: CommandGuide? = CommandGuide(meaning: topic) ?? CommandGuide(meaning: firstWord)
-    // At the full-screen prompt, the name of a key's action takes precedence over a command alias.
+    // If the topic is both a key binding's name and a command alias, prefer the key binding, except
+    // in the line-based `--plain` mode.
     if guide?.name != topic, !display.isPlainMode || guide == nil,
       let entry = keyEntry(named: topic),
       entry.command == nil || guide == nil
@@ -44,8 +46,8 @@ extension Model {
     "there is no help for \(topic); try `help \(CommandGuide.nearestVerb(to: topic) ?? "commands")`"
   }
 
-  /// Returns the key binding available on the current tab whose hint text or settings-file name
-  /// matches `words`.
+  /// Returns the current tab's key binding that `words` names, by its on-screen hint or by its name
+  /// in the settings file.
   func keyEntry(named words: String) -> KeyBinding? {
     let name: String = words.lowercased().split(whereSeparator: " -_".contains).joined(
       separator: "-")

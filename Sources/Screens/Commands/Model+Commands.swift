@@ -11,7 +11,8 @@ extension Model {
     do throws(LanguageError) {
       return execute(try PromptCommand(parsing: line, in: Vocabulary(world.configuration)))
     } catch {
-      // Space also advances the tour and lessons, but the word `run` only runs.
+      // A typed name can trigger a key binding. Space's binding, `run`, is excluded: that key also
+      // advances the tour and lessons, whereas typing `run` should only run the simulation.
       if let entry = bindingWithoutCommand(line), entry.action != .advance {
         return perform(entry, typed: line)
       }
@@ -19,8 +20,9 @@ extension Model {
     }
   }
 
-  /// Performs a key binding whose name was typed, adding a hint if the user may have meant another
-  /// command.
+  /// Performs the action of a key binding whose name the user typed.
+  ///
+  /// If the name is ambiguous, a notice mentions the other command that the user may have meant.
   private mutating func perform(_ entry: KeyBinding, typed line: String) -> UpdateEffect {
     let effect: UpdateEffect = performTyped(entry.action)
     if let alternativeHint = Self.otherMeanings[line.lowercased().filter(\.isLetter)] {
@@ -56,7 +58,8 @@ extension Model {
     }
   }
 
-  /// Carries out all the commands of one line or, if one of them is refused, none.
+  /// Executes the commands of one input line atomically: if any command is rejected, none takes
+  /// effect.
   mutating func execute(_ commands: [PromptCommand]) -> UpdateEffect {
     guard commands.count > 1 else { return execute(commands[0]) }
     var updated: Model = self
@@ -96,8 +99,10 @@ extension Model {
     return .none
   }
 
-  /// Opens the window that answers a query: the Why window for a phase at one replica, otherwise a
-  /// query window.
+  /// Opens the window that answers a query.
+  ///
+  /// A query about whether one replica has reached a phase opens a `WhyWindow`; any other query
+  /// opens a `QueryWindow`.
   private mutating func showAnswer(_ query: Query) {
     if case .milestone(let queriedReplica, let milestone, let n) = query,
       queriedReplica.index < world.machines.count
@@ -148,7 +153,7 @@ extension Model {
     return perform(action)
   }
 
-  // MARK: The canonical form
+  // MARK: Showing how a typed line was understood
 
   var promptContext: PromptContext {
     var context: PromptContext = PromptContext(world)
@@ -158,15 +163,16 @@ extension Model {
     return context
   }
 
-  /// The commands of one line, as they would be typed in full.
+  /// Returns the commands of one input line in their standard spelling, with a repeat count if they
+  /// are all the same.
   static func canonicalText(of commands: [PromptCommand]) -> String {
     commands.count > 1 && Set(commands).count == 1
       ? "\(commands[0].text) (\(commands.count) times)"
       : commands.map(\.text).joined(separator: "; ")
   }
 
-  /// Prefixes the notice or error with the canonical text of the commands, to show how the line was
-  /// understood.
+  /// Prefixes the current notice or error with the commands in their standard spelling, to show how
+  /// the typed line was understood.
   private mutating func echo(_ commands: [PromptCommand]) {
     if case .statement(.expect) = commands[0] { return }
     let text: String = Self.canonicalText(of: commands)
@@ -182,7 +188,8 @@ extension Model {
   }
 }
 
-/// Typed commands for the display and the program.
+/// Executes the prompt commands that control the display and the program, rather than the
+/// simulation.
 extension Model {
   mutating func execute(_ command: ScreenCommand) -> UpdateEffect {
     switch command {
@@ -216,8 +223,8 @@ extension Model {
     case .play: return performTyped(.runOrPause)
     case .pause: (overlay, notice, isRunning) = (nil, Notice("paused"), false)
     case .whereAmI:
-      // Hide the last two lines, the next event and the wait reason, which could reveal the answer
-      // to an open question.
+      // While a question is unanswered, hide the last two lines. They name the next event and what
+      // the cluster is waiting for, which could reveal the answer.
       let hiddenLineCount: Int = activeQuestion?.isRevealed == false ? 2 : 0
       window = TextWindow(title: "where", lines: commentary.whereLines.dropLast(hiddenLineCount))
     case .saveAndQuit where !library.isAutosaved:

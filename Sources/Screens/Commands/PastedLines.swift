@@ -20,9 +20,9 @@ extension Model {
   /// Handles pasted text: a single line is inserted at the prompt, and several lines are run in
   /// order.
   ///
-  /// Inside an open quotation the text is always inserted, never run.
+  /// If the prompt has an unclosed quotation mark, the text is always inserted, never run.
   mutating func paste(_ text: String) -> UpdateEffect {
-    // A paste of this length has been truncated, perhaps in the middle of a command.
+    // A paste that reaches the size limit has been truncated, perhaps in the middle of a command.
     guard text.utf8.count < Input.maxPasteBytes else {
       prompt.rejection = "the pasted text is too long; paste less than 1 MB, or open it as a file"
       return .none
@@ -68,8 +68,9 @@ extension Model {
     return .none
   }
 
-  /// The error from the last entered line: nil if there was none, and empty for a parse error in
-  /// `prompt.error`.
+  /// The error message for the last entered line, or nil if the line succeeded.
+  ///
+  /// For a parse error the message is empty, because `prompt.error` holds the details.
   private var lastLineProblem: String? {
     if isPromptOpen {
       if prompt.error != nil { return "" }

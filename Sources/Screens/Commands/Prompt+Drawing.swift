@@ -1,7 +1,7 @@
 internal import Cells
 internal import Language
 
-/// The command prompt, with its completions.
+/// Draws the `:` command prompt and its list of matching key bindings and completions.
 struct PromptDrawing: Drawing {
   let scene: Scene
   let prompt: Prompt
@@ -45,7 +45,7 @@ struct PromptDrawing: Drawing {
       maxWidth: inside.columns - 1)
   }
 
-  /// Draws one column of choices, scrolled so that the selected choice is visible.
+  /// Draws one column of the prompt's suggestions, scrolled so that the selected one is visible.
   private func drawChoices(
     _ buffer: inout CellBuffer, _ region: Region, _ choices: ArraySlice<PaletteItem>,
     isFullWidth: Bool
@@ -90,7 +90,8 @@ struct PromptDrawing: Drawing {
     }
   }
 
-  /// Returns the text above the input line: an error, a preview of a reconfiguration, or key hints.
+  /// Returns the text above the input line: an error, a preview of the typed membership change, or
+  /// key hints.
   private func message(_ count: Int) -> Span {
     let remark = prompt.remark.map { " (\($0))" } ?? ""
     if let error = prompt.error {

@@ -7,18 +7,21 @@ internal import Simulation
 /// The state of the `:` prompt: the typed text, the selected completion and the last error.
 package struct Prompt: Hashable, Sendable {
   package internal(set) var text = ""
-  /// The index of the palette item selected with the arrow keys; nil while typing.
+  /// The index of the suggestion that is selected with the arrow keys; nil while the user is
+  /// typing.
   package internal(set) var choice: Int?
   /// The parse error of the last entered line.
   package internal(set) var error: LanguageError?
   /// The reason why the entered line was rejected, other than a parse error.
   package internal(set) var rejection: String?
-  /// A note on how many pasted lines ran or were skipped when this line failed.
+  /// If the failed line was pasted with others, a note on how many of those lines ran and how many
+  /// were skipped.
   package internal(set) var remark: String?
 
-  /// The maximum line length, which fits the longest note with its `note` keyword and quotes.
+  /// The maximum line length, which fits a `note "…"` command with the longest allowed text.
   ///
-  /// It is counted in UTF-8 bytes, because one character can have any number of combining marks.
+  /// The length is counted in UTF-8 bytes, because one character can have any number of combining
+  /// marks.
   static let maxBytes = Note.maxTextLength + 8
 
   mutating func insert(_ text: String) {
@@ -84,7 +87,8 @@ extension Model {
   /// The items in the command palette: the matching key bindings, followed by the completions.
   var choices: [PaletteItem] { keyEntries.map(PaletteItem.key) + candidates.map(PaletteItem.word) }
 
-  /// The key bindings that match the typed text, starting with those whose hint begins with it.
+  /// The key bindings that match the typed text; those whose on-screen hint begins with that text
+  /// come first.
   private var keyEntries: [KeyBinding] {
     let typed = prompt.text.lowercased()
     guard !typed.contains(" ") else { return [] }
@@ -125,8 +129,8 @@ extension Model {
   /// Replaces the unfinished last word with a completion.
   private mutating func complete(with completion: Completion) {
     let precedingText = prompt.text.lastIndex(of: " ").map { prompt.text[...$0] } ?? ""
-    // Add no space if a value must follow directly, such as replicas after `alice/1>` or a number
-    // after `seed=`.
+    // Add no space after a completion that a value must follow directly, such as `seed=` (a number)
+    // or `alice/1>` (replica names).
     let expectsValue = completion.text.hasSuffix(">") || completion.text.hasSuffix("=")
     prompt.replace(with: precedingText + completion.text + (expectsValue ? "" : " "))
   }
@@ -221,8 +225,8 @@ extension Model {
     return execute(line: typed)
   }
 
-  /// Returns the key binding whose hint equals the typed text, if that binding has no equivalent
-  /// command.
+  /// Returns the key binding whose on-screen hint equals the typed text, unless a prompt command
+  /// does the same as that key.
   func bindingWithoutCommand(_ typed: String) -> KeyBinding? {
     let word = typed.trimmed.lowercased()
     return keyEntries.first { $0.hint.lowercased() == word && command(of: $0) == nil }

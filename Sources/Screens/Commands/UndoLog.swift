@@ -1,11 +1,12 @@
 internal import Simulation
 
-/// The steps that recent commands have added, so that `undo` takes back a whole `run 5s`.
+/// Records which simulation steps each recent command added, so that `undo` reverts a whole command
+/// such as `run 5s`.
 struct UndoLog: Sendable {
   private struct Entry {
     let start: Int
     let end: Int
-    /// The stable ID of the branch that contains the step `end`.
+    /// The stable ID of the history branch that contains `endStep`.
     let branch: Int
   }
 
@@ -13,7 +14,7 @@ struct UndoLog: Sendable {
 
   private static let maxEntries: Int = 200
 
-  /// Records a command that began at `start`, and has led to the present step.
+  /// Records a command that ran from step `start` to the history's current step.
   mutating func record(from start: Int, in history: History) {
     guard history.step > start else { return }
     if entries.count == Self.maxEntries { entries.removeFirst() }

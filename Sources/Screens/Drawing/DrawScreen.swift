@@ -26,8 +26,8 @@ package func parts(of model: Model, _ size: Size) -> [ScreenPart] {
   guard model.display.meetsMinimumSize else { return [] }
   let selection: SelectedItem = model.selection
   let scene: Scene = Scene(model, highlightsReplica: selection == .replica(model.replica))
-  // The Compare tab can show another protocol in full, but the lesson and timeline stay those of
-  // the main protocol.
+  // The Compare tab can display another protocol's simulation instead of the main one. The lesson
+  // text and the timeline still use the main simulation's `scene`.
   let compared: CompareTab? = model.tabs[model.tab] as? CompareTab
   let displayedScene: Scene = compared?.openedScene(in: scene) ?? scene
   let (screen, body): (ScreenLayout, BodyLayout) = (ScreenLayout(size), BodyLayout(scene))
@@ -63,12 +63,12 @@ package func parts(of model: Model, _ size: Size) -> [ScreenPart] {
 /// The smallest screen on which the tabs are usable in the normal layout.
 package let minimumScreenSize = Size(columns: 60, rows: 18)
 
-/// The smallest screen for big mode, which shows less detail; it fits a 1024x768 projector at 28
-/// points.
+/// The smallest screen for big mode, the simplified display for projectors; it fits 1024x768 pixels
+/// with a 28-point font.
 package let minimumBigModeSize = Size(columns: 44, rows: 16)
 
 extension Model {
-  /// The commentary that describes the current step.
+  /// The drawing of the text rows below the tab, which describe the current step.
   var commentary: CommentaryDrawing { CommentaryDrawing(scene: Scene(self), notice: notice) }
 
   /// Returns a copy of the model with this screen size.

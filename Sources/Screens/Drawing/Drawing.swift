@@ -3,7 +3,8 @@ internal import Explanations
 internal import PBFT
 internal import Simulation
 
-/// A type that draws one part of the screen from the shared scene and that part's own state.
+/// A type that draws one part of the screen from its own state and a `Scene`, the snapshot of the
+/// app's shared state.
 protocol Drawing {
   var scene: Scene { get }
 }
@@ -17,7 +18,7 @@ extension Drawing {
   var display: Display { scene.display }
 }
 
-/// A drawing that fills one region, in which something can be clicked.
+/// A drawing that fills one region and reports which item a mouse click hits.
 protocol ClickableDrawing: Drawing {
   func draw(_ buffer: inout CellBuffer, _ region: Region)
   func target(at position: Position, _ region: Region) -> ClickTarget?

@@ -8,7 +8,7 @@ struct ListViewport {
   /// The index of the item in the top row.
   let first: Int
 
-  /// Scrolls down by `offset` rows, but not past the end of the list.
+  /// Creates a viewport that is scrolled down by `offset` rows, but not past the end of the list.
   init(_ region: Region, count: Int, offset: Int) {
     (self.region, self.count) = (region, count)
     first = max(min(offset, count - region.rows), 0)
@@ -19,8 +19,8 @@ struct ListViewport {
     self.init(region, count: count, offset: Self.first(centring: index, of: count, in: region.rows))
   }
 
-  /// Returns the first index of a window of `length` items that is centred on `index` and stays
-  /// within the list.
+  /// Returns the first of `length` visible items when the item at `index` is centred, as far as the
+  /// ends of the list allow.
   static func first(centring index: Int, of count: Int, in length: Int) -> Int {
     max(min(index - length / 2, count - length), 0)
   }
@@ -38,7 +38,7 @@ struct ListViewport {
 }
 
 extension Scene {
-  /// Draws the visible items of a list, the mark of the selected one, and the scroll arrows.
+  /// Draws the visible items of a list, highlights the selected item, and adds scroll arrows.
   func drawList(
     _ buffer: inout CellBuffer, _ list: ListViewport, selected: Int? = nil,
     usesEllipsis: Bool = true,
@@ -64,7 +64,7 @@ extension Scene {
     }
   }
 
-  /// Draws the search text, or a hint on how to search, on the row above the details.
+  /// Draws a list's search text, or a hint on how to search, on the row above the `details` region.
   func drawSearch(_ buffer: inout CellBuffer, _ filter: TypedFilter, above details: Region) {
     let label: Span =
       filter.isEmpty
@@ -73,7 +73,7 @@ extension Scene {
     buffer.put([label], at: details.origin.moved(down: -1), maxWidth: details.columns)
   }
 
-  /// Draws the details of the selected item, below a line as wide as `parent`.
+  /// Draws the details of the selected item, below a horizontal separator as wide as `parent`.
   func drawDetails(
     _ buffer: inout CellBuffer, _ lines: [[Span]], in region: Region, of parent: Region
   ) {

@@ -1,6 +1,6 @@
 internal import Cells
 
-/// The names of keys, as the user has bound them.
+/// Looks up key names for display, respecting the user's key bindings.
 extension Scene {
   /// Returns the label of the first key bound to an action, converted to ASCII if required.
   func key(_ action: Action) -> String {
@@ -14,7 +14,8 @@ extension Scene {
       bound.map { [Span(key($0) + " ", Style(.key)), Span($1, .quiet)] }.joined(separator: ["  "]))
   }
 
-  /// Spells out arrows and replaces ellipses in ASCII mode; otherwise returns the label unchanged.
+  /// If the display is limited to ASCII, replaces arrows with words such as `Right` and ellipses
+  /// with `-`.
   func ascii(_ label: String) -> String {
     guard glyphs.isASCII else { return label }
     let names: [Character: String] = ["→": "Right", "←": "Left", "↑": "Up", "↓": "Down", "…": "-"]

@@ -5,7 +5,10 @@ extension Scene {
   /// The number of columns reserved for the label to the left of a text.
   static let indent: Int = 6
 
-  /// Wraps a text; if it is too long, the last line overflows and so is drawn with an ellipsis.
+  /// Wraps a text into at most `size.rows` lines.
+  ///
+  /// If the text needs more, the last line is made too wide on purpose, so that it is drawn with an
+  /// ellipsis.
   func wrap(_ spans: [Span], _ size: Size) -> [[Span]] {
     let lines: [[Span]] = size.rows > 0 ? spans.wrapped(width: size.columns) : []
     guard lines.count > size.rows else { return lines }
@@ -20,7 +23,7 @@ extension Scene {
     put(&buffer, wrap(spans, area.size), in: area)
   }
 
-  /// How many rows a text beside its label fills.
+  /// Returns the number of rows that `drawLabelled` needs for a text in a region `columns` wide.
   func rows(of spans: [Span], _ columns: Int) -> Int {
     spans.wrapped(width: columns - Self.indent - 2).count
   }

@@ -8,7 +8,11 @@ extension Scene {
   /// The symbol that starts the arrow of a digest-only reply, in place of the usual dot.
   static let digestReplyMark: String = "d"
 
-  /// A replica's tentative execution, rollback, waiting reads, unverified proposals and key.
+  /// Returns name-value pairs that describe the replica state used by MACs and the optimisations of
+  /// §5.
+  ///
+  /// They cover its tentative and rolled-back executions, waiting read-only requests, proposals
+  /// with an invalid client MAC, and current MAC key.
   func optimisationFacts(_ replica: Replica) -> [(name: String, value: String)] {
     func text(_ execution: TentativeExecution) -> String {
       let results: [String] = execution.outcomes.compactMap { outcome in

@@ -5,7 +5,7 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// The name, role and condition of a replica, as every tab shows them.
+/// Builds the labels that every tab uses for a replica's name, role and faults.
 extension Scene {
   func isSelected(_ id: ReplicaID) -> Bool {
     replica == id && highlightsReplica
@@ -29,8 +29,10 @@ extension Scene {
       style)
   }
 
-  /// Returns the title of a replica drawn without a frame: reversed if selected, underlined if it
-  /// just had an event.
+  /// Returns the title for a replica that is drawn without a border.
+  ///
+  /// The title is in reverse video if the replica is selected, and underlined if the last step
+  /// involved the replica.
   func nameLabel(_ id: ReplicaID, width: Int) -> Span {
     let title: Span = title(id, width: width)
     let isNew: Bool =
@@ -38,8 +40,10 @@ extension Scene {
     return Span(title.text, (isSelected(id) ? title.style.reverse : title.style).changed(if: isNew))
   }
 
-  /// Draws a replica's frame with its title and `foot` text around `content`, all dimmed if the
-  /// replica has crashed.
+  /// Draws a border around `content`, with the replica's title in its top edge and `footer` in its
+  /// bottom edge.
+  ///
+  /// The border and the content are dimmed if the replica has crashed.
   func drawReplicaFrame(
     _ buffer: inout CellBuffer, _ region: Region, _ id: ReplicaID, foot: [Span],
     content: (inout CellBuffer, Region) -> Void
@@ -58,7 +62,8 @@ extension Scene {
     }
   }
 
-  /// Returns alternative wordings of a replica's role or fault status, the longest first.
+  /// Returns alternative texts for a replica's role or faults, from longest to shortest, so that
+  /// the caller can pick one that fits.
   private func statusWordings(_ id: ReplicaID) -> [String] {
     if world.isCrashed(id) { return ["CRASHED"] }
     let faultNames: [String] =
@@ -78,14 +83,17 @@ extension Scene {
     return ["\(role), epoch \(next.epoch) after seq \(next.since.number)", role]
   }
 
-  /// Returns wordings for a replica that is joining, leaving, spare or in an old epoch; nil for an
-  /// up-to-date member.
+  /// Returns alternative status texts for a replica that is joining, leaving, not a member, or
+  /// still using an old membership.
+  ///
+  /// The result is nil for an up-to-date member.
   private func membershipWordings(_ replica: Replica) -> [String]? {
     guard world.settings.isReconfigurable else { return nil }
     let id: ReplicaID = replica.id
     if world.members.contains(id) {
       guard replica.view.epoch < world.members.epoch else { return nil }
-      // A member of the older epoch is lagging behind; any other replica has not finished joining.
+      // The replica is still in an earlier epoch (membership period). If it was a member in that
+      // epoch it is lagging behind; otherwise it has not finished joining.
       return world.settings(of: replica.view).members.contains(id)
         ? ["still in epoch \(replica.view.epoch)", "in epoch \(replica.view.epoch)", "behind"]
         : ["not yet joined", "joining"]
@@ -98,7 +106,7 @@ extension Scene {
   func viewLabel(_ id: ReplicaID, width: Int) -> Span {
     guard let status = world.viewStatus(of: id) else { return Span("") }
     let view: String = "\(formatter.terms.view) \(status.view.name)"
-    // The title of a faulty primary names the fault instead of the role.
+    // Add the role for a faulty primary, because its title shows the fault instead of the role.
     let roles: [String] =
       world.isFaulty(id) && world.leads(id) ? ["\(view), \(formatter.terms.primary)"] : []
     if status.isActive || world.summary(of: id).isRecovering {
@@ -140,10 +148,11 @@ extension Scene {
       ?? texts
   }
 
-  /// Returns a label for the replica's partition side or most severe link fault, and for any custom
-  /// timeout.
+  /// Returns a label for the replica's network problems: its side of a partition, or else its most
+  /// severe link fault.
   ///
-  /// The label is empty if none of these applies.
+  /// The label also shows the replica's view-change timeout if that was set individually. It is
+  /// empty if none of these applies.
   func linkLabel(_ id: ReplicaID, width: Int) -> [Span] {
     let node: Principal = .replica(id)
     let timeout: String? = customTimeoutText(of: id)

@@ -5,7 +5,7 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// Phases, votes, timers and watermarks, as every tab shows them.
+/// Builds the labels that every tab uses for phases, votes, timers and watermarks.
 extension Scene {
   /// The sequence numbers that the lesson currently highlights.
   var pointedSequences: [SequenceNumber] {
@@ -14,10 +14,10 @@ extension Scene {
 
   var pointedSequence: SequenceNumber? { pointedSequences.first }
 
-  /// The sequence number to focus on.
+  /// The sequence number that the tabs focus on.
   ///
-  /// In order of preference, it is the one that the lesson highlights, that of the last event, one
-  /// with a conflict, or the one in progress.
+  /// It is the first of these that exists: the sequence number that the lesson highlights, the one
+  /// in the last event's message, one with conflicting requests, or the one in progress.
   var focusedSequence: SequenceNumber {
     pointedSequence ?? eventSequence ?? world.sequenceInConflict ?? world.sequenceInProgress
   }
@@ -33,7 +33,8 @@ extension Scene {
     return nil
   }
 
-  /// The phase as a word, in the colour of success only once the request is decided.
+  /// Returns the name of the phase in its colour; the success colour is used only once the request
+  /// has committed.
   func phaseLabel(_ progress: SequenceProgress) -> Span {
     let word: String = formatter.phaseWord(progress)
     guard progress.earlierView == nil else { return Span(word, .quiet) }
@@ -61,7 +62,8 @@ extension Scene {
     return Span(fitting(width, texts), label.style)
   }
 
-  /// The request's badge; none for a request that was never sent out.
+  /// Returns the coloured letter (A, B, …) that labels the request; empty if a faulty primary
+  /// withheld the proposal.
   func badge(_ progress: SequenceProgress, padded: Bool = true) -> Span {
     badge(progress.remark == .withheld ? nil : progress.digest, padded: padded)
   }
@@ -93,7 +95,8 @@ extension Scene {
     }
   }
 
-  /// The phase in an equivocating primary's own log; nil for any other replica.
+  /// Returns a label for the phase that `n` has in the replica's own log, or nil unless the replica
+  /// sent conflicting proposals for `n`.
   func equivocatorPhase(_ n: SequenceNumber, at id: ReplicaID, width: Int) -> Span? {
     guard !equivocation(at: n, by: id).isEmpty else { return nil }
     let word: String = formatter.phaseWord(world.progress(of: n, at: id))
@@ -108,8 +111,8 @@ extension Scene {
       votes.need > 5
       ? "\(votes.have)/\(votes.need)"
       : bar(votes.have, of: votes.need, glyphs.received, glyphs.kept)
-    // Label view-change votes `new view`, because `votes` below a request would read as votes for
-    // that request.
+    // Abbreviate VIEW-CHANGE votes as `new view`. The label appears below a request, where `votes`
+    // would suggest votes for that request.
     let short: String = votes.kind == .viewChange ? "new view" : "votes"
     return Span(fitting(width, ["\(name) \(count)", "\(short) \(count)", count]))
   }
@@ -143,8 +146,9 @@ extension Scene {
       fitting(width, labelsWithMismatches + labels + ["checkpoint", ""]), Style(.maintenance))
   }
 
-  /// Returns a one-line status for a replica: the votes it is collecting, a remark, or an
-  /// equivocator's own phase.
+  /// Returns a one-line status for a replica, usually the votes that it is collecting.
+  ///
+  /// A primary that sent conflicting proposals shows the phase in its own log instead.
   func quorumLabel(_ n: SequenceNumber, at id: ReplicaID, width: Int) -> Span {
     guard !world.isCrashed(id) else { return Span("") }
     if let phase = equivocatorPhase(n, at: id, width: width) { return phase }
@@ -153,14 +157,16 @@ extension Scene {
       ?? checkpointLabel(id, width: width) ?? Span("")
   }
 
-  /// How many READs the replica cannot answer yet (§5.1); nil if there are none.
+  /// Returns a label with the number of read-only requests that the replica cannot answer yet
+  /// (§5.1); nil if there are none.
   func readLabel(_ id: ReplicaID, width: Int) -> Span? {
     guard let count = world.pbft(id)?.pendingReads.count, count > 0 else { return nil }
     let reads: String = pluralised(count, "read")
     return Span(fitting(width, ["\(reads) waiting", reads, "read"]), Style(.notice))
   }
 
-  /// The view-change timer as a bar that drains (§4.4); empty if it is not set.
+  /// Returns the view-change timer (§4.4) as a shrinking bar and a countdown; empty if the timer is
+  /// not running.
   func timerBar(_ id: ReplicaID, width: Int) -> Span {
     guard let timer = viewChangeTimer(of: id) else { return Span("") }
     let remainingMicroseconds: Int = max(
@@ -182,8 +188,9 @@ extension Scene {
     return tenths < 100 ? "\(tenths / 10).\(tenths % 10)s" : "\(tenths / 10)s"
   }
 
-  /// Returns a replica's watermarks and, if it fits, a bar of how far it has executed between them
-  /// (§4.3).
+  /// Returns a label with a replica's low and high watermarks (§4.3).
+  ///
+  /// If there is space, a bar shows where the last executed sequence number lies between them.
   func watermarkLine(_ id: ReplicaID, width: Int) -> [Span] {
     guard let marks = world.summary(of: id).watermarks else { return [] }
     let (low, high): (Int, Int) = (marks.lowerBound.number, marks.upperBound.number)

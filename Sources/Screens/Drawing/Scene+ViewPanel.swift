@@ -6,8 +6,10 @@ internal import Simulation
 
 /// Draws the view number in block digits for big mode, the large display for projectors.
 extension Scene {
-  /// The highest entered view if a quorum is still active in it, or else the highest requested
-  /// view.
+  /// The view to display for the whole cluster.
+  ///
+  /// This is the highest view that a replica has entered, if a quorum is still active in it.
+  /// Otherwise it is the highest view that a replica has asked to move to.
   var prevailingView: View {
     let (requested, entered): (View, View?) = world.highestViews
     let activeCount: Int = world.members.replicas.count { id in
@@ -17,7 +19,8 @@ extension Scene {
     return activeCount >= settings.needs.quorum ? entered ?? requested : requested
   }
 
-  /// Returns the two panel widths that fit a view's number in block digits, the larger first.
+  /// Returns two alternative panel widths for the view number: one for double-width block digits,
+  /// and one for single-width digits.
   func viewPanelWidths(_ view: View) -> [Int] {
     let dots: Int = max(BlockLetters(view.name).width, 4)
     return [2 * dots + 3, max(dots + 2, 8)]

@@ -4,11 +4,11 @@ internal import Explanations
 internal import PBFT
 internal import Simulation
 
-/// A snapshot of the shared state for drawing, with the symbols and labels that several parts of
-/// the screen use.
+/// A snapshot of the simulation and display state from which a frame is drawn, with helpers for
+/// common symbols and labels.
 ///
-/// It holds no state of any tab or window. It is a class, so that each derived value is computed
-/// only once.
+/// A scene holds no state that belongs to a single tab or window. It is a class so that its lazy
+/// properties are computed only once.
 final class Scene: SharedState {
   let history: History
   let world: World
@@ -20,7 +20,8 @@ final class Scene: SharedState {
   let library: Library
   private(set) var lookups: Lookups
   let glyphs: Glyphs
-  /// False if the tab highlights something other than the selected replica.
+  /// Whether to highlight the selected replica; false while the selection is another item, such as
+  /// a message.
   let highlightsReplica: Bool
 
   /// The simulation one step earlier; at the first step it equals `world`, so that nothing is
@@ -39,8 +40,10 @@ final class Scene: SharedState {
   /// Another protocol's simulation, shown in place of the main one.
   typealias Mirror = (history: History, messages: MessageLog, previousWorld: World?)
 
-  /// Creates a scene; `requestLabels`, if given, replaces the simulation's own assignment of labels
-  /// to digests.
+  /// Creates a scene.
+  ///
+  /// If `requestLabels` is given, its order decides which request digest is shown as A, B, and so
+  /// on, instead of the simulation's own order.
   init(
     _ state: some SharedState, highlightsReplica: Bool = true, showing mirror: Mirror? = nil,
     requestLabels: DigestList? = nil
@@ -100,7 +103,8 @@ final class Scene: SharedState {
     Instant(microseconds: max(instant.microseconds - world.now.microseconds, 0)).rounded
   }
 
-  /// Writes lines from the top of a region; one that is too long ends in an ellipsis.
+  /// Draws lines from the top of a region downwards, truncating any line that is too wide with an
+  /// ellipsis.
   func put(_ buffer: inout CellBuffer, _ lines: [[Span]], in region: Region) {
     for (row, line) in lines.prefix(region.rows).enumerated() {
       buffer.put(
@@ -138,7 +142,8 @@ final class Scene: SharedState {
     }
   }
 
-  /// A message in flight, in words.
+  /// Returns a sentence that names an in-flight message, its sender, its recipient and its arrival
+  /// time.
   func description(_ envelope: Envelope) -> String {
     let arrival: String = envelope.due.map { "arrives at \($0.rounded) s" } ?? "is held back"
     let name: String = Narrator(world).name(envelope.message, sentBy: envelope.from)

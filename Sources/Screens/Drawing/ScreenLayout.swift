@@ -26,7 +26,7 @@ enum ClickTarget: Hashable, Sendable {
   case action(Action)
   /// An item in a tab, with the tab's action that selects it.
   case item(Action)
-  /// A sequence number in the card of a replica.
+  /// A sequence number in the box that shows one replica's state.
   case sequence(SequenceNumber, at: ReplicaID)
   /// A step on the timeline of the current branch.
   case moment(Int)
@@ -39,17 +39,18 @@ enum ClickTarget: Hashable, Sendable {
 
 /// The regions between the tab bar and the timeline; a part that is not shown has no rows.
 struct BodyLayout {
-  /// The regions of the lesson text, the next event, the commentary and the watched values, from
-  /// the bottom up.
+  /// The regions below the tab, from the bottom up: lesson text, next event, description of the
+  /// last event, and watch expressions.
   let lesson, next, commentary, watched: Region
   /// The remaining region, which the tab fills and a window may cover.
   let tabArea: Region
-  /// The last rows of `tabArea`, on the tabs that list the messages in flight.
+  /// The bottom rows of `tabArea` that list the messages in flight; empty if the list is not shown.
   let inFlight: Region
   /// The part of `tabArea` above the list of messages in flight.
   let tabContent: Region
 
-  /// Divides the screen at its current size, or at the smallest size if that is not known yet.
+  /// Lays out the regions for the screen's current size, or for the minimum size if the current
+  /// size is not known yet.
   init(_ scene: Scene) {
     let region: Region = ScreenLayout(
       scene.display.size.isEmpty ? minimumScreenSize : scene.display.size
@@ -68,7 +69,7 @@ struct BodyLayout {
       LessonDrawing(scene: scene).lessonRows(
         region.columns, narrationLimit: isTall ? 4 : region.rows >= 17 ? 3 : 2,
         totalLimit: region.rows / 3))
-    // The next event could give away the answer to a question.
+    // Hide the next event while a question is open, because it could give away the answer.
     next = takeBottomRows(scene.display.showsDetails && !hasOpenQuestion ? 1 : 0)
     let hasLesson: Bool = lesson.rows > 0
     let minCommentaryRows: Int =
@@ -87,7 +88,8 @@ struct BodyLayout {
       scene.display.showsDetails || scene.tab == .ladder
       || scene.tab != .network
         && (scene.cursor.focus == .messages || !scene.highlightedMessageIDs.isEmpty)
-    // The zoomed Cluster tab is itself a list of the messages, and the Network tab labels them.
+    // Show the list for a selected message, unless the tab already shows that message, as the
+    // Network tab and the zoomed Cluster tab do.
     let showsSelectedCopy: Bool =
       scene.cursor.focus == .messages && scene.tab != .network
       && !(scene.tab == .cluster && scene.display.isZoomed)

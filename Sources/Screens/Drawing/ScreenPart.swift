@@ -1,9 +1,9 @@
 package import Cells
 
-/// A part of the screen with its region, its drawing code and its click targets.
+/// A part of the screen with its region, its drawing code and its hit testing.
 ///
-/// It draws only inside its region, and no other part draws there, except a window. The screen is
-/// drawn part by part, so that tests can check this for each part alone.
+/// A part draws only inside its region, and only an overlay window may draw over it. Keeping the
+/// parts separate lets tests check that each one stays within its region.
 package struct ScreenPart {
   package let name: String
   package let region: Region

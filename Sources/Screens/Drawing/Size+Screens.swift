@@ -1,6 +1,7 @@
 package import Cells
 
-/// The sizes of a screen that is drawn without a terminal.
+/// Parses and validates the screen size for screenshots and recordings, which are drawn without a
+/// terminal.
 extension Size {
   private static let largestScreen: Size = Size(columns: 400, rows: 200)
 

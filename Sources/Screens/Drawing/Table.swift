@@ -8,8 +8,8 @@ struct Table {
   struct Column {
     let heading: String
     let cells: [Span]
-    /// The column's priority for being dropped from a table that is too wide: highest first, and 0
-    /// means never.
+    /// The order in which columns are dropped if the table is too wide: the highest value goes
+    /// first, and 0 is never dropped.
     var dropPriority = 0
   }
 

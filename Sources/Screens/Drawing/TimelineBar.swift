@@ -7,7 +7,7 @@ struct TimelineBar: Hashable {
   let last: Int
   let columns: Int
 
-  /// Creates a bar for the steps `first` to `last`, with at least one cell and one step.
+  /// Creates a bar for the steps `firstStep` to `lastStep`, with at least one cell and one step.
   init(first: Int = 0, last: Int, columns: Int) {
     self.first = first
     self.last = max(first, last)
@@ -20,7 +20,8 @@ struct TimelineBar: Hashable {
     return (min(max(step, first), last) - first) * (columns - 1) / (last - first)
   }
 
-  /// Returns the steps that a cell shows; nil for some cells if the bar has more cells than steps.
+  /// Returns the steps that a cell shows, or nil if it shows none, which happens if the bar has
+  /// more cells than steps.
   func steps(of cell: Int) -> ClosedRange<Int>? {
     guard last > first, columns > 1 else { return cell == 0 ? first...last : nil }
     let (length, cells) = (last - first, columns - 1)
@@ -40,17 +41,19 @@ struct TimelineBar: Hashable {
 
 /// A symbol on the timeline bar; the cases are in order of increasing priority.
 ///
-/// A cell with several marks shows the one with the highest priority. The current step and
-/// violations rank highest, then the user's faults and notes, then the views that result, and last
-/// the marks that can be found in other ways.
+/// If several symbols fall in one cell, the one with the highest priority is shown. The current
+/// step and violations rank highest, then the user's faults and notes, then new views. Events that
+/// the user can find in other ways rank lowest.
 enum TimelineMark: Hashable {
   case checkpoint, viewChange, fork
-  /// The last view that was entered in the cell.
+  /// A new view began; the value is the last view entered during the steps that the bar's cell
+  /// covers.
   case view(Int)
   case note, fault, violation, currentStep
 }
 
-/// Chooses the marks to draw on the timeline of one branch.
+/// Chooses the symbols (for faults, views, checkpoints and so on) to draw on the timeline bar of
+/// one history branch.
 struct TimelinePainter {
   let history: History
   let segments: [BranchSegment]
@@ -64,7 +67,8 @@ struct TimelinePainter {
     forks = history.forks(along: segments)
   }
 
-  /// Returns the highest-priority mark for a range of steps, ignoring the current step.
+  /// Returns the symbol for the most important event in a range of steps; the result is never
+  /// `.currentStep`.
   func mark(in steps: ClosedRange<Int>) -> TimelineMark? {
     let marks = history.marks(in: steps, along: segments)
     if marks.contains(.violation) { return .violation }

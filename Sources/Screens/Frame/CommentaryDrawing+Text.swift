@@ -6,7 +6,8 @@ internal import Simulation
 
 /// The sentences about the last event, the next event and what the cluster is waiting for.
 ///
-/// Each array holds alternative wordings, the longest first.
+/// Each array holds alternative texts, from longest to shortest, so that the caller can pick one
+/// that fits.
 extension CommentaryDrawing {
   var lastEvent: [String] {
     // While playback passes over routine background events, keep describing the last significant
@@ -23,7 +24,9 @@ extension CommentaryDrawing {
     return Narrator(world).sentences(history.traceEvents(of: step))
   }
 
-  /// Returns descriptions of the next event, found by performing it in a copy of the simulation.
+  /// Returns alternative texts for the next event, from longest to shortest.
+  ///
+  /// The event is found by running one step in a copy of the simulation.
   func nextEvent(hasHint: Bool) -> [String] {
     var command: Command = .step
     switch history.nextRecordedAction {
@@ -51,12 +54,15 @@ extension CommentaryDrawing {
       ? [appendingHint(idle + "; ", .request), idle] : [idle]
   }
 
-  /// Whether the hint on what to do next goes in the next-event row; outside a lesson, it goes in a
-  /// row above.
+  /// Whether the hint on what the user can do next is shown in the row for the next event.
+  ///
+  /// Outside a lesson, the hint is shown in an earlier row instead.
   var hasHintInNextEvent: Bool { scene.lesson != nil && !hasHintAbove }
 
-  /// Whether an error or the text for step 0 already shows a hint; the screen shows only one hint
-  /// at a time.
+  /// Whether a hint on what to do next already appears in an error message or in the opening text
+  /// at step 0.
+  ///
+  /// The screen shows only one such hint at a time.
   private var hasHintAbove: Bool {
     isShowingError || world.step == 0 && scene.lesson?.isOver != false
   }
@@ -100,7 +106,10 @@ extension CommentaryDrawing {
     ]
   }
 
-  /// The line that announces the upcoming command, the longest wording first; empty if there is none.
+  /// Alternative texts, from longest to shortest, saying that the next step repeats a command that
+  /// the user gave before stepping back.
+  ///
+  /// The array is empty if the next step is not such a command.
   var upcomingCommandOffer: [String] {
     guard let command = scene.upcomingCommand else { return [] }
     if display.isPlainMode {

@@ -27,8 +27,10 @@ struct CommentaryDrawing: Drawing {
     ]
   }
 
-  /// Returns the lines that fit, in priority order: a notice, a violation, a note, the last event
-  /// and the wait reason.
+  /// Returns the lines of text that fit into `size`.
+  ///
+  /// Rows are given in this order to a notice, an invariant violation, the user's note, the last
+  /// event and what the cluster is waiting for.
   private func commentary(_ size: Size) -> [[Span]] {
     var freeRows: Int = size.rows
     func allocateRows(_ spans: [Span], leaving reserved: Int = 0) -> [[Span]] {
@@ -40,8 +42,8 @@ struct CommentaryDrawing: Drawing {
     let noticeLines: [[Span]] = allocateRows(noticeSpans(size.columns))
     // Reserve a row for the last event, however long the violation and the note are.
     let remarks: [[Span]] = allocateRows(violation, leaving: 1) + allocateRows(note, leaving: 1)
-    // Hide the wait reason if it could reveal the answer to a question, or if the View change tab
-    // already shows it.
+    // Do not say what the cluster is waiting for if that could reveal the answer to a question, or
+    // if the View change tab already says so.
     let isShownByTab: Bool =
       scene.tab == .viewChange && world.highestViews.requested != world.highestViews.entered
     let showsWaitReason: Bool = scene.activeQuestion?.isRevealed != false && !isShownByTab
@@ -64,8 +66,10 @@ struct CommentaryDrawing: Drawing {
         ? allocateRows([Span(fitting(size.columns, waitingTexts))]) : [])
   }
 
-  /// Returns the current notice or progress text or, if there is none, the command that the next
-  /// step would repeat.
+  /// Returns the current notice or progress text.
+  ///
+  /// Without either, the result announces the recorded command that the next step would replay, if
+  /// any.
   private func noticeSpans(_ columns: Int) -> [Span] {
     guard let notice = progress ?? notice else {
       return scene.lookups.scannedStep.map {
@@ -89,7 +93,8 @@ struct CommentaryDrawing: Drawing {
     world.gravestViolation.map { [Span(formatter.sentence($0), .fault)] } ?? []
   }
 
-  /// How many rows the violation and the note of this moment need.
+  /// Returns the number of rows needed for the invariant violation and the user's note at the
+  /// current step.
   func remarkRows(_ columns: Int) -> Int {
     violation.wrapped(width: columns - 2).count + note.wrapped(width: columns - 2).count
   }

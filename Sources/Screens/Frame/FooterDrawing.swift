@@ -1,7 +1,7 @@
 internal import Cells
 internal import Scenarios
 
-/// The last row: the keys that can be pressed now.
+/// Draws the bottom row of the screen, which lists the keys that are currently available.
 struct FooterDrawing: ClickableDrawing {
   let scene: Scene
   let selection: SelectedItem

@@ -4,10 +4,11 @@ internal import Explanations
 internal import PBFT
 internal import Simulation
 
-/// The top row: the cluster, its view, its faults and whether it is safe.
+/// Draws the top row of the screen: the cluster's size, current view, faults, and whether the
+/// invariants hold.
 struct HeaderDrawing: Drawing {
   let scene: Scene
-  /// The compared protocols that have violated an invariant.
+  /// The protocols on the Compare tab whose simulations have violated an invariant.
   var violatedProtocols: [ReplicationProtocol] = []
 
   func part(_ region: Region) -> ScreenPart {
@@ -59,9 +60,10 @@ struct HeaderDrawing: Drawing {
     return fitting ?? candidates[candidates.count - 1]
   }
 
-  /// Alternative labels for the cluster size, such as `4 replicas`, the longest first.
+  /// Alternative labels for the cluster size, such as `4 replicas`, from longest to shortest.
   ///
-  /// For a reconfigurable cluster they include the epoch and any pending membership change.
+  /// If replicas can be added or removed, the labels include the epoch (the membership's number)
+  /// and any pending membership change.
   var sizeLabels: [String] {
     let count: Int = scene.cluster.replicaCount
     let size: String = "\(count) replicas"
@@ -93,8 +95,8 @@ struct HeaderDrawing: Drawing {
     ]
   }
 
-  /// Returns the right side of the header: network and replica faults, the guarantee, disabled
-  /// rules and safety.
+  /// Returns the right side of the header: the faults, whether the protocol tolerates them,
+  /// disabled rules and any violation.
   ///
   /// It uses the longest wording that fits. Faults are abbreviated if necessary, but never omitted.
   func health(_ columns: Int) -> [Span] {
@@ -104,12 +106,14 @@ struct HeaderDrawing: Drawing {
     guard let shortestLabel = networkLabels.last else {
       return variants.first { $0.columns + leftSideWidth <= columns } ?? variants[3]
     }
-    // The faulty links are named if that leaves room for the time and the leader.
+    // Name the faulty links only if the left side of the header still has room for the time and the
+    // leader.
     let detailedLabel = networkLabels.dropLast(2).first {
       variants[0].columns + $0.columns + 2 + 2 * leftSideWidth <= columns
     }
     if let detailedLabel { return networkSpans(detailedLabel) + variants[0] }
-    // The view and its leader matter more than the name of a disabled rule.
+    // If rules are disabled, use the shortest status, to leave room for the more important view and
+    // leader.
     let forms: [[Span]] = scene.disabledRulesWarnings.isEmpty ? variants : [variants[3]]
     let compactVariants = networkLabels.suffix(3).flatMap { word in
       forms.map { networkSpans(word) + $0 }
@@ -124,8 +128,8 @@ struct HeaderDrawing: Drawing {
 
   /// Returns the fault and safety status, abbreviated to a level from 0 (full) to 3.
   ///
-  /// The violation is shortened first, since the commentary gives it in full, then the guarantee,
-  /// then the disabled rules.
+  /// The violation is shortened first, since the text below the tab describes it in full. The
+  /// warning about too many faults is shortened next, and the disabled rules last.
   private func health(abbreviationLevel: Int) -> [Span] {
     let plain = Style(.header)
     let guarantee = world.guarantee

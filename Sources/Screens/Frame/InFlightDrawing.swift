@@ -84,8 +84,8 @@ struct InFlightDrawing: Drawing {
     Dictionary(scene.previousWorld.inFlight.map { ($0.id, $0) }) { first, _ in first }
   }
 
-  /// Underlines the ID of a new message, or the parts of an existing message's entry that the last
-  /// step changed.
+  /// Underlines what the last step changed in a message's list entry; for a newly sent message,
+  /// that is its ID.
   private func markingChanges(_ item: [Span], _ envelope: Envelope, _ earlier: [Int: Envelope])
     -> [Span]
   {
@@ -97,8 +97,8 @@ struct InFlightDrawing: Drawing {
     }
   }
 
-  /// Returns a message's list entry: its ID, sender and recipient, kind, request label and arrival
-  /// time.
+  /// Returns a message's list entry: its ID, sender and recipient, kind, the letter of its request,
+  /// and its arrival time.
   private func item(_ envelope: Envelope, isNext: Bool) -> [Span] {
     let message = envelope.message
     let style = isNext ? scene.style(message).bold : scene.style(message)

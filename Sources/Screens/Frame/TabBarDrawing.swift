@@ -22,8 +22,8 @@ struct TabBarDrawing: ClickableDrawing {
   /// Lays out the tab titles; if some are hidden, a final `more` item links to the next hidden tab.
   func tabTitleRegions(_ region: Region) -> [(tab: Tab, spans: [Span], region: Region)] {
     guard region.rows > 0 else { return [] }
-    // The Compare tab is listed only while it is open or the scenario compares protocols; its key
-    // always works.
+    // List the Compare tab only while it is open or the scenario compares protocols. Its shortcut
+    // key works even when it is not listed.
     let listedTabs: [Tab] = Tab.allCases.filter {
       $0 != .compare || scene.tab == .compare || scene.comparesProtocols
     }

@@ -17,7 +17,8 @@ struct TimelineRowDrawing: ClickableDrawing {
     let end = "\(history.end)"
     let stepCounter = "\(history.step)".rightAligned(end.columns) + "/\(end)"
     let name = history.branches[history.branch].name
-    // Shorten a long branch name, and the label of a long seed, to leave room for the bar.
+    // To leave room for the bar, truncate a long branch name, and write `s` instead of `seed`
+    // before a long seed.
     let nameWidth = max(min(18, region.columns / 6), 6)
     let shortName = name.cut(columns: nameWidth, ellipsis: text(glyphs.ellipsis))
     let word = region.columns >= 76 ? "step " : ""
@@ -57,16 +58,17 @@ struct TimelineRowDrawing: ClickableDrawing {
       reached: history.step, currentStep: history.step)
   }
 
-  /// Draws the timeline of a branch over `steps`, with a heavy line up to the step `reached`.
+  /// Draws the timeline of a history branch over `steps`, with a heavy line up to `reachedStep`.
   ///
-  /// `start` is the glyph for the point at which the branch forks from its parent.
+  /// `forkGlyph` marks the point at which the branch forks from its parent.
   func drawLine(
     _ buffer: inout CellBuffer, _ region: Region, _ bar: TimelineBar, painter: TimelinePainter,
     steps: ClosedRange<Int>, start: Unicode.Scalar? = nil, reached: Int?, currentStep: Int?
   ) {
     guard region.columns > 0 else { return }
     let first = bar.cell(of: steps.lowerBound)
-    // Keep the first cell for the start symbol; marks that fall there move to the second cell.
+    // The first cell shows the start of the line, so event symbols that would fall there move to
+    // the second cell.
     let firstMarkCell = min(first + 1, region.columns - 1)
     let last = max(bar.cell(of: steps.upperBound), firstMarkCell)
     let heavyEnd = reached.map { max(bar.cell(of: $0), first) } ?? first
@@ -97,8 +99,10 @@ struct TimelineRowDrawing: ClickableDrawing {
     }
   }
 
-  /// Returns the steps whose marks a cell shows; `firstMarkCell` also covers the steps of the cell
-  /// before it.
+  /// Returns the steps whose events a cell of the bar shows.
+  ///
+  /// The cell `firstMarkCell` also takes the steps of the preceding cell, which is occupied by the
+  /// line's start symbol.
   private func range(
     of cell: Int, _ firstMarkCell: Int, _ bar: TimelineBar, _ steps: ClosedRange<Int>,
     isBranch: Bool

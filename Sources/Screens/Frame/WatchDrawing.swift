@@ -3,7 +3,7 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// Draws the watch expressions, each with its recent values and the times at which they changed.
+/// Draws the values that the user is watching, each with its recent changes and their times.
 struct WatchDrawing: Drawing {
   let scene: Scene
 

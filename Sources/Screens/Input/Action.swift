@@ -6,24 +6,26 @@ package enum Action: Hashable, Sendable {
   // Navigation in time
   /// Steps forward or back by exactly one event.
   case forward, back
-  /// Steps to the next event that changes protocol state, or with -1 to the previous one.
+  /// Steps to the next (1) or previous (-1) event that changes protocol state.
   case skip(Int)
-  /// `first` goes to the step at which the scenario opened, and from there to step 0; `last` goes
-  /// to the last step.
+  /// `goToStart` goes to the step at which the scenario opened or, if already there, to step 0;
+  /// `goToEnd` goes to the last step.
   case first, last
-  /// Goes to the lesson's next stop, or with -1 to the previous one; outside a lesson, steps by one
+  /// Goes to the next (1) or previous (-1) pause in the lesson; outside a lesson, steps by one
   /// event.
   case pageBy(Int)
-  /// Jumps to the next or previous occurrence of a target, such as a new view.
+  /// Jumps to the next or previous event of a given kind, such as the start of a view.
   case next(NavigationTarget), previous(NavigationTarget)
   /// Moves this many cells along the timeline bar; a negative count moves back.
   case scrub(Int)
-  /// Goes to the lesson's next stop; outside a lesson, runs or pauses.
+  /// Goes to the next pause in the lesson; outside a lesson, starts or pauses playback.
   case advance
-  /// Goes back to the lesson's previous stop.
+  /// Goes back to the previous pause in the lesson.
   case retreat
-  /// Continues without the next recorded command or, if none is next, lists the faults that can be
-  /// undone.
+  /// Takes back a command.
+  ///
+  /// If the next step would replay a recorded command, the run continues without it. Otherwise the
+  /// user chooses an earlier fault to undo.
   case retract
   /// Opens the window that compares two branches side by side.
   case compare
@@ -31,9 +33,9 @@ package enum Action: Hashable, Sendable {
   case jumpMenu
   /// Opens the list of invariants.
   case invariants
-  /// Searches for a violation of agreement.
+  /// Searches for faults that would make correct replicas disagree.
   case search
-  /// Opens the list of the selected replica's values that can be watched.
+  /// Opens a list of the selected replica's variables, from which the user can choose one to watch.
   case watchExpressions
   /// Asks a quiz question about the current step, or prompts for the answer to the open question.
   case ask
@@ -61,13 +63,14 @@ package enum Action: Hashable, Sendable {
   case crash, restart, equivocate, silence, delay, fire
   /// Requests a reconfiguration that adds or removes the selected replica.
   case members
-  // Clients
+  // Client requests
   case request, load
   // Actions on the selected message
   case drop, deliver, hold
-  /// Drops, delivers or holds all in-flight copies of the selected message.
+  /// Drops, delivers or holds back the selected message for every recipient that it has not reached
+  /// yet.
   case dropAll, deliverAll, holdAll
-  /// Drops all copies of the selected message, including future retransmissions.
+  /// Drops the selected message for every recipient, and also drops any retransmission of it.
   case dropResent
   /// An action that one particular tab defines and handles.
   indirect case tabSpecific(AnyTabAction)
@@ -76,7 +79,8 @@ package enum Action: Hashable, Sendable {
   case zoom
   /// Switches to the large display for projectors, or back to the normal display.
   case bigger, smaller
-  /// Toggles whether consecutive STATUS messages and their responses are collapsed into one line.
+  /// Toggles whether consecutive STATUS messages (replicas' progress reports) and their responses
+  /// are collapsed into one line.
   case foldStatus
   /// Toggles the display of the messages in flight, the next event, the state hash and the seed.
   case details
@@ -94,7 +98,7 @@ package enum Action: Hashable, Sendable {
 }
 
 extension Action {
-  /// Whether the action applies to in-flight copies of the selected message.
+  /// Whether the action applies to the selected in-flight message.
   var actsOnMessage: Bool {
     switch self {
     case .deliver, .drop, .hold, .deliverAll, .dropAll, .holdAll, .dropResent: true

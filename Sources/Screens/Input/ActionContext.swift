@@ -11,7 +11,8 @@ struct ActionContext {
   var cursor: Cursor
   var display: Display
   var notice: Notice?
-  /// The step that a tab's own scan of the history has reached.
+  /// The step up to which the tab has scanned the history, for the progress display; `.max` if the
+  /// tab reports no scan.
   var scannedStep: Int = .max
   fileprivate var followUps: [FollowUp] = []
 
@@ -49,13 +50,13 @@ enum FollowUp {
   case goToBranch(Int), goToStop(Int), previousStop
   case pause, setSpeed(Speed)
   case open(any Window), closeWindow
-  /// Opens the prompt with the beginning of a line.
+  /// Opens the command prompt with this text already typed.
   case prompt(String)
   case effect(UpdateEffect)
 }
 
 extension Model {
-  /// Runs `body` on a tab's state, and then performs the follow-ups that it requested.
+  /// Runs `body` on a tab's state, and then performs each `FollowUp` that `body` requested.
   @discardableResult
   mutating func update<Owner: TabDefinition>(
     _ owner: Owner.Type, _ body: (inout Owner, inout ActionContext) -> Void
@@ -63,16 +64,17 @@ extension Model {
     withContext { body(&$0.tabs[owner], &$1) }
   }
 
-  /// Runs `body` with a new context, then applies the context's changes and follow-ups.
+  /// Runs `body` with a new `ActionContext`, then applies the changes and `FollowUp` requests made
+  /// through that context.
   ///
-  /// If `isPlain` is true, the context's scene is that of the plain-text mode.
+  /// If `isPlain` is true, the context shows the state as the line-based `--plain` mode sees it.
   @discardableResult
   mutating func withContext(
     isPlain: Bool = false, _ body: (inout Model, inout ActionContext) -> Void
   ) -> UpdateEffect {
     let (followUps, scanned): ([FollowUp], Int)
-    // This scope releases the scene before the history changes, to avoid a copy-on-write of the
-    // history.
+    // The `Scene` holds a reference to the history. This scope releases it before the history
+    // changes, which avoids a copy-on-write.
     do {
       var context = ActionContext(
         scene: Scene(isPlain ? plainModel : self), cursor: cursor, display: display, notice: notice)

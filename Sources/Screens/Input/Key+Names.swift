@@ -2,7 +2,7 @@ package import Cells
 
 /// The names of the keys that users can rebind.
 extension Key {
-  /// The key's name in hints and help; empty for special keys other than Delete.
+  /// The key's name in hints and help; empty for keys such as Enter, Tab and the arrows.
   var label: String {
     switch self {
     case .character(" "): "space"

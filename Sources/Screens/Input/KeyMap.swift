@@ -1,6 +1,6 @@
 package import Cells
 
-/// The key bindings in effect: the key table with the user's own bindings applied.
+/// The key bindings in effect: the defaults from `KeyTable` with the user's changes applied.
 package struct KeyMap: Sendable {
   /// The default key bindings.
   package static let standard = KeyMap(KeyTable.table)
@@ -45,7 +45,7 @@ package struct KeyMap: Sendable {
   /// keys.
   func defaultKey(_ key: Key) -> Key { defaultKeys[key] ?? key }
 
-  /// Whether the user has not rebound any key.
+  /// Whether all keys still have their default bindings.
   var isStandard: Bool { defaultKeys.isEmpty }
 }
 
@@ -55,10 +55,10 @@ extension KeyMap {
   /// The actions that keys can be bound to, by name, in the order of the table.
   static let bindableActions = KeyTable.table.compactMap(\.name)
 
-  /// Makes `key` act like the first default key of the named binding, wherever that default key has
-  /// an action.
+  /// Binds `key` to the action with this name.
   ///
-  /// A binding that belongs to one tab affects only that tab.
+  /// The key then behaves like that action's first default key on every tab. If the action belongs
+  /// to one tab, only that tab is affected.
   mutating func bind(_ key: Key, to name: String) {
     guard let entry = KeyTable.table.first(where: { $0.name == name }),
       let originalKey = entry.keys.first,
@@ -79,7 +79,8 @@ extension KeyMap {
     rebuildLookupTables()
   }
 
-  /// Returns the non-optional default bindings that used `key` and have no key left.
+  /// Returns the bindings that have no key left because the user rebound `key`, except those that
+  /// may be unbound.
   func bindingsLeftWithoutKey(of key: Key) -> [KeyBinding] {
     zip(KeyTable.table, table).filter { !$0.isOptional && $0.keys.contains(key) && $1.keys.isEmpty }
       .map(\.0)
@@ -97,11 +98,11 @@ extension KeyMap {
 }
 
 extension KeyBinding {
-  /// The binding's name in the settings file: usually its hyphenated hint, prefixed by the tab for
-  /// a tab's own keys.
+  /// The binding's name in the settings file.
   ///
-  /// It is nil for the digits and for a tab's list navigation keys, which cannot be rebound
-  /// separately.
+  /// The name is usually `hint` with hyphens for spaces, after the tab's name if the binding
+  /// belongs to one tab. It is nil for the digits and for a tab's list navigation keys, which
+  /// cannot be rebound separately.
   package var name: String? {
     if let releasedName { return releasedName }
     let words = hint.lowercased().replacing("/", with: " ").split(separator: " ")
@@ -141,7 +142,7 @@ extension KeyBinding {
   }
 }
 
-/// Adapts the key names in messages to the user's bindings.
+/// Adapts the key names in on-screen text to the user's key bindings.
 extension KeyMap {
   /// Replaces default key names with the user's keys in a text such as `press n to send a new
   /// request`.
@@ -180,8 +181,8 @@ extension KeyMap {
   /// The words that precede the name of a key in a sentence.
   private static let wordsBeforeKey = ["Press", "press", "(press", "then", "Then"]
 
-  /// Maps the label of each default key that has been rebound to the label of the key that performs
-  /// its action.
+  /// Maps the name of each default key that has lost its action to the name of the key that
+  /// performs that action instead.
   private var replacementLabels: [String: String] {
     guard !isStandard else { return [:] }
     var renamed: [String: String] = [:]

@@ -36,7 +36,7 @@ package struct KeyBinding: Hashable, Sendable {
   package let action: Action
   /// The names of the keys for display, separated by spaces.
   package internal(set) var label: String
-  /// A word or two for the footer.
+  /// A one- or two-word name for the action, shown beside the key in the footer.
   package let hint: String
   /// A description of the action, valid for both the key and its equivalent command.
   package let effect: String
@@ -46,15 +46,17 @@ package struct KeyBinding: Hashable, Sendable {
   package let group: Group
   /// The equivalent command, in which `R0` and `#1` stand for the selected replica and message.
   package let command: String?
-  /// The priority for a hint in the footer, lowest first; nil if the binding normally has no hint
-  /// there.
+  /// The binding's priority for the limited space in the footer, where a lower number wins; nil if
+  /// it is normally not shown there.
   package let rank: Int?
-  /// Whether the user may rebind this binding's last key without a warning, which keeps older
-  /// settings files valid.
+  /// Whether the user's settings may leave this binding without any key, with no warning.
+  ///
+  /// This keeps older settings files valid if they use the binding's default key for something
+  /// else.
   private(set) var isOptional: Bool = false
 
-  /// An explicit settings-file name, kept for compatibility where it differs from the name derived
-  /// from the hint.
+  /// The binding's name in the settings file, if that must differ from the name derived from `hint`
+  /// to keep existing files working.
   private(set) var releasedName: String?
 
   func named(_ name: String) -> KeyBinding {
@@ -84,7 +86,7 @@ package struct KeyBinding: Hashable, Sendable {
     self.rank = rank
   }
 
-  /// A binding of one character, which is also its label.
+  /// Creates a binding for a single character key, and uses that character as the label.
   init(
     _ key: Character, _ action: Action, _ hint: String, _ effect: String,
     _ keyRemark: String? = nil,
@@ -95,7 +97,7 @@ package struct KeyBinding: Hashable, Sendable {
       rank: rank)
   }
 
-  /// A sentence for the help.
+  /// The sentence that describes this binding in the help window.
   package var help: String {
     effect.sentenceCased + (keyRemark.map { " (\($0))" } ?? "")
   }

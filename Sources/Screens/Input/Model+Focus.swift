@@ -21,7 +21,8 @@ extension Model {
     if wasAlreadySelected { showError("\(replica) is already selected") }
   }
 
-  /// Selects a replica, on the Cluster tab if this tab cannot highlight it.
+  /// Selects a replica, and switches to the Cluster tab if the current tab cannot highlight the
+  /// replica.
   mutating func showReplica(_ id: ReplicaID) {
     selectReplica(id)
     if overlay == nil, selection != .replica(id) { cursor.tab = .cluster }

@@ -3,9 +3,9 @@ internal import Language
 internal import Simulation
 
 extension Model {
-  /// Updates the model for one input, and returns the effect that the caller must carry out.
+  /// Updates the model for one input, and returns the side effect that the caller must perform.
   ///
-  /// The next frame depends on the model alone.
+  /// The model holds all state that is needed to draw the next frame.
   package mutating func update(_ input: Input) -> UpdateEffect {
     let beforeInput = stateSnapshot
     defer { refreshDerivedState(beforeInput) }
@@ -39,8 +39,8 @@ extension Model {
     }
   }
 
-  /// Called after every input: validates the selections, and looks up the history that the screen
-  /// shows.
+  /// Refreshes derived state after an input: validates the selections, and scans the history for
+  /// the data that the screen needs.
   mutating func refreshDerivedState(_ beforeInput: (moment: Moment, world: World)) {
     updatePreviousWorld(beforeInput)
     lookups.scannedStep = nil
@@ -98,7 +98,8 @@ extension Model {
     case .back: performTimeCommand(.back(1))
     case .skip(let direction):
       if direction > 0 { skipToNextSignificantStep() } else { skipToPreviousSignificantStep() }
-    // A presenter's remote has only the paging keys, so in a lesson they move between stops.
+    // A presentation clicker sends only Page Up and Page Down, so in a lesson these keys move
+    // between the lesson's pauses.
     case .pageBy(let distance) where lesson != nil:
       if distance > 0 { nextStop() } else { previousStop() }
     case .pageBy(let distance):
@@ -200,7 +201,8 @@ extension Model {
     return .none
   }
 
-  /// Closes the window, or else leaves the zoom, the search, the selection or the tab.
+  /// Handles the Escape key by leaving the first of these that is active: a window, a quiz, the
+  /// zoom, the tour, a search, a selection or the tab.
   private mutating func close() {
     if overlay != nil {
       overlay = nil

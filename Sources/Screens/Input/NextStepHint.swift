@@ -1,4 +1,7 @@
-/// A hint about what to do next, worded as a key on the screen and as a command in plain mode.
+/// A hint about what the user can do next.
+///
+/// The hint names a key in the full-screen interface, and a command in the line-based `--plain`
+/// mode.
 package enum NextStepHint {
   case request, requestOrCommand, continueStepping, begin
   case nextStop, continueToStop, retry, afterLesson
@@ -54,16 +57,18 @@ package enum NextStepHint {
 }
 
 extension SharedState {
-  /// The hint as a command in plain mode, and as a key on the screen.
+  /// Returns the text of a hint, which names a command in the line-based `--plain` mode and a key
+  /// otherwise.
   package func hint(_ hint: NextStepHint) -> String {
     display.isPlainMode ? hint.plainModeText : hint.keyboardText
   }
 }
 
 extension Model {
-  /// The hint on how to reach the other branches.
+  /// The hint that tells the user how to reach the history's other branches.
   ///
-  /// On a searchable tab, lowercase letters go to the search, so the hint names an uppercase key.
+  /// On a tab with a search field, lowercase letters are typed into the search, so the hint names
+  /// an uppercase key.
   var otherBranchesHint: String {
     tabs[tab].search != nil && !display.isPlainMode ? "press T to list both" : hint(.otherBranches)
   }

@@ -1,7 +1,7 @@
 internal import Cells
 internal import Language
 
-/// The text that narrows a list while it is typed.
+/// The search text that filters a list as the user types.
 package struct TypedFilter: Hashable, Sendable {
   private(set) var text: String = ""
 
@@ -11,9 +11,10 @@ package struct TypedFilter: Hashable, Sendable {
 
   var isEmpty: Bool { text.isEmpty }
 
-  /// The filter after a key; nil if the key does not edit it.
+  /// Returns the filter as edited by a key press, or nil if that key does not edit the filter.
   ///
-  /// Space, punctuation and Backspace keep their usual meaning until something has been typed.
+  /// While the filter is empty, Space, punctuation and Backspace remain shortcuts and do not edit
+  /// it.
   func applying(_ key: Key) -> TypedFilter? {
     switch key {
     case .backspace where !isEmpty: TypedFilter(String(text.dropLast()))
@@ -32,10 +33,10 @@ package struct TypedFilter: Hashable, Sendable {
     return Self.words(text).allSatisfy { typed in words.contains { $0.hasPrefix(typed) } }
   }
 
-  /// The items that match: first those whose name begins with the text, then other matches by name, then matches by
-  /// description.
+  /// Returns the matching items, best matches first.
   ///
-  /// Equal matches keep their order.
+  /// Items whose name begins with the search text come first, then other matches by name, then
+  /// matches by description. Equally good matches keep their order.
   func ranked<Item>(_ items: [Item], name: (Item) -> String, description: (Item) -> String)
     -> [Item]
   {
@@ -53,7 +54,7 @@ package struct TypedFilter: Hashable, Sendable {
     return ranks.flatMap(\.self)
   }
 
-  /// The typed text and a cursor, to follow a title.
+  /// Returns a colon, the search text and a cursor symbol, for appending to a title.
   func suffix(_ glyphs: Glyphs) -> String {
     ": \(text.escapingControls)\(Character(glyphs.cursor))"
   }
@@ -83,7 +84,9 @@ extension Model {
   /// The filter that receives typed letters; nil if letters act as shortcuts.
   var activeFilter: TypedFilter? { overlay == nil ? tabs[tab].search : window?.search }
 
-  /// Types a key into the filter of the open window or of the tab; false if the key has another meaning there.
+  /// Applies a key press to the search filter of the open window or the current tab.
+  ///
+  /// Returns false if the key is not search input and must be handled as a shortcut.
   mutating func typeIntoFilter(_ key: Key) -> Bool {
     guard let filter = activeFilter?.applying(key) else { return false }
     // A letter that the user has bound to Up or Down keeps moving the selection while the filter is

@@ -21,13 +21,14 @@ package struct ActiveQuestion: Hashable, Sendable {
 }
 
 extension Lesson {
-  /// Returns the index of the scenario line at which a stop pauses the lesson; nil for the stop at
-  /// the end of the scenario.
+  /// Returns the index of the scenario line that causes the lesson's pause with this index.
+  ///
+  /// The result is nil for the implicit pause at the end of the scenario.
   func line(of stop: Int) -> Int? {
     stopLineIndices.indices.contains(stop) ? stopLineIndices[stop] : nil
   }
 
-  /// The question that a stop asks, or whose answer it reveals.
+  /// Returns the question that is asked or answered at the lesson's pause with this index.
   func questionBlock(at stop: Int) -> Scenario.QuestionBlock? {
     line(of: stop).flatMap { scenario.question(askedAt: $0) ?? scenario.question(revealedAt: $0) }
   }
@@ -35,7 +36,8 @@ extension Lesson {
   func activeQuestion(at stop: Int) -> ActiveQuestion? {
     guard let block = questionBlock(at: stop) else { return nil }
     var response = answers[block.askIndex] ?? QuestionResponse()
-    // Hide the solution again if the user has gone back to the stop that asks the question.
+    // Hide the solution again if the user has gone back to the point in the lesson that asks the
+    // question.
     if line(of: stop) == block.askIndex { response.solution = nil }
     return ActiveQuestion(question: block.question, response: response)
   }
@@ -110,7 +112,9 @@ extension Model {
 
 /// Draws a lesson's question.
 extension LessonDrawing {
-  /// Returns the lines below a question: the choices or an input prompt, or, once revealed, the
+  /// Returns the lines shown below a question.
+  ///
+  /// Before the answer is revealed they hold the choices or an input prompt; afterwards, the
   /// solution and its reasons.
   func lines(_ activeQuestion: ActiveQuestion, width: Int) -> [[Span]] {
     let response = activeQuestion.response
@@ -146,8 +150,10 @@ extension LessonDrawing {
     return [Span("your answer: ", .label), Span(activeQuestion.question.text(of: guess))]
   }
 
-  /// Lays out the choices in one row if they fit, otherwise one per row; a show of hands becomes a
-  /// bar chart.
+  /// Lays out a question's choices in one row if they fit, otherwise one per row.
+  ///
+  /// If the teacher has entered how many students chose each answer, the choices become a bar
+  /// chart.
   private func choices(_ activeQuestion: ActiveQuestion, width: Int) -> [[Span]] {
     let (question, response) = (activeQuestion.question, activeQuestion.response)
     let spans = question.choices.enumerated().map { index, choice in

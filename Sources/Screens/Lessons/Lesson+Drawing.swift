@@ -2,12 +2,12 @@ internal import Cells
 internal import Language
 internal import Scenarios
 
-/// The text of a lesson or of the tour at the present stop.
+/// The text shown at the current point of a lesson, a quiz or the introductory tour.
 struct Narration {
   let text: String
   /// The progress counter shown before the text, such as `3/12`.
   let progressLabel: String
-  /// The texts of all stops, used to choose a height that fits the longest.
+  /// The texts of the whole lesson or tour, used to choose a panel height that fits the longest.
   let allTexts: [String]
   /// Returns the lines below the text (choices, answers or goals), wrapped to the given width.
   var detailLines: (Int) -> [[Span]] = { _ in [] }
@@ -45,15 +45,15 @@ struct LessonDrawing: Drawing {
     }
   }
 
-  /// Returns the narration of a stop, or the text of the current question if the stop has no
-  /// narration.
+  /// Returns the lesson's text at one of its pauses, or the current question if that pause has no
+  /// text.
   private func narrationText(at stop: Int, of lesson: Lesson) -> String {
     let narration = lesson.reachedStops[stop].narration
     let stopText = narration.isEmpty ? scene.activeQuestion?.question.text ?? "" : narration
     return stopText.onOneLine + (glyphs.isASCII ? pointerDescription : "")
   }
 
-  /// Returns the lines for the current stop's question or assignment.
+  /// Returns the lines for the question or assignment at the lesson's current pause.
   func stopDetailLines(width: Int) -> [[Span]] {
     if let activeQuestion = scene.activeQuestion { return lines(activeQuestion, width: width) }
     return scene.lesson?.attempt.map { lines($0.attempt, width: width) } ?? []
@@ -93,11 +93,14 @@ struct LessonDrawing: Drawing {
     title.last?.isPunctuation == true ? title : title + "."
   }
 
-  /// Returns the height of the lesson panel: at most `narrationLimit` rows for narration alone, and
+  /// Returns the height of the lesson panel.
+  ///
+  /// The height is at most `narrationLimit` rows if there is only the lesson's text, and at most
   /// `totalLimit` with a question or assignment.
   func lessonRows(_ width: Int, narrationLimit: Int, totalLimit: Int) -> Int {
     guard let narration else { return 0 }
-    // Size the panel for the longest narration, so that the layout does not jump between stops.
+    // Size the panel for the lesson's longest text, so that the layout does not jump as the lesson
+    // advances.
     let lines = narration.allTexts.map { [Span($0)].wrapped(width: max(width - 8, 1)).count }
     let narrationRows = min(max(lines.max() ?? 0, 2), narrationLimit)
     let availableWidth = max(width - 3 - narration.progressLabel.columns - 1, 1)
@@ -109,7 +112,8 @@ struct LessonDrawing: Drawing {
         narrationRows), totalLimit)
   }
 
-  /// A phrase that names the items the lesson points at, for displays that cannot show highlights.
+  /// A phrase such as ` (look at R1)` that names the items that the lesson highlights, for displays
+  /// that cannot show highlights.
   var pointerDescription: String {
     let pointers = scene.highlightTargets
     return pointers.isEmpty

@@ -3,7 +3,7 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// Highlights the screen items that a lesson points at.
+/// Highlights the replicas, messages and other items on screen to which a lesson draws attention.
 struct PointerDrawing: Drawing {
   let scene: Scene
   let tab: any TabDefinition
@@ -43,7 +43,8 @@ struct PointerDrawing: Drawing {
       let target = part.target(at: Position(x: part.region.endX - 3, y: y))
       return if case .why(_, let cell) = target { cell.sequence == n } else { false }
     }
-    // A replica without a card has a single row, which shows that sequence number.
+    // If the replica is drawn as a single row instead of a box, that row already shows `n`, so
+    // highlight it.
     guard let row = part.region.rows == 1 ? part.region.y : row else { return }
     buffer.restyle(part.region.row(row - part.region.y).inset(horizontally: 1)) {
       $0.reverse.underline

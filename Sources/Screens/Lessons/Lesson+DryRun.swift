@@ -3,8 +3,10 @@ internal import Language
 
 /// Checks a lesson by playing it without a terminal.
 extension Model {
-  /// Presses Space through the whole lesson, and returns a problem for a stop that is unreachable
-  /// or whose text is cut off.
+  /// Steps through the whole lesson by simulating presses of Space.
+  ///
+  /// Returns a problem for each pause whose text is cut off, and for the first pause that cannot be
+  /// reached.
   package mutating func dryRunLesson() -> [(line: Int, text: String)] {
     var problems: [(line: Int, text: String)] = []
     let total = lesson?.stopCount ?? 0

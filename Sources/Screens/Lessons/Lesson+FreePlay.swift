@@ -7,7 +7,8 @@ internal import Simulation
 
 /// Tracks the user's progress on the assignments of a lesson.
 extension Model {
-  /// Updates the solution and the assessed attempt at the current stop; called after every input.
+  /// Updates the answer to the lesson's current question and the user's progress on its current
+  /// assignment; called after every input.
   mutating func refreshLesson() {
     guard let lesson, let stop = lesson.lastPassedStop(in: history) else {
       self.lesson?.attempt = nil
@@ -17,8 +18,10 @@ extension Model {
     updateAttempt(lesson, stop)
   }
 
-  /// Computes a question's solution from the state at the stop that reveals it, even if the user
-  /// has since moved to another step.
+  /// Computes a question's solution from the simulation's state at the step where the lesson
+  /// reveals the answer.
+  ///
+  /// That state is used even if the user has since moved to another step.
   private mutating func updateSolution(_ lesson: Lesson, _ stop: Int) {
     guard let line = lesson.line(of: stop), let block = lesson.scenario.question(revealedAt: line),
       lesson.answers[block.askIndex]?.solution == nil
@@ -72,8 +75,8 @@ extension Model {
 }
 
 extension LessonDrawing {
-  /// Returns the lines below an assignment: the most recently triggered remark, the goals, and the
-  /// status of the attempt.
+  /// Returns the lines below an assignment: the latest feedback that the user's actions triggered,
+  /// the goals, and the status of the attempt.
   func lines(_ attempt: Attempt, width: Int) -> [[Span]] {
     let assignment = attempt.assignment
     var spans: [Span] = []
@@ -101,8 +104,8 @@ extension LessonDrawing {
     return spans.wrapped(width: width)
   }
 
-  /// The status of the current assignment, which plain mode prints after a command; empty if there
-  /// is nothing to report.
+  /// The status of the current assignment, which the line-based `--plain` mode prints after a
+  /// command; empty if there is nothing to report.
   var assignmentStatusText: String {
     scene.lesson?.attempt.map { statusSpans($0.attempt).text } ?? ""
   }
@@ -124,7 +127,8 @@ extension LessonDrawing {
       ?? []
   }
 
-  /// Explains why running on will not satisfy the goal conditions; nil if no obstacle is found.
+  /// Explains why letting the simulation continue will not satisfy the goal conditions; nil if no
+  /// obstacle is found.
   private func obstacle(to conditions: [Condition]) -> String? {
     for condition in conditions {
       if let reason = formatter.whyUnreachable(condition, in: world) {

@@ -10,22 +10,24 @@ package struct Lesson: Sendable {
   /// A point at which the lesson has paused: its position in the history and its narration.
   struct Stop: Hashable, Sendable {
     let step: Int
-    /// The index of the history branch that holds the stop; nil if that branch was deleted.
+    /// The index of the history branch on which the lesson paused; nil if that branch was deleted.
     var branch: Int?
-    /// The last step of the branch at the time the stop was reached; nil if unknown.
+    /// The last step that the branch had when the lesson paused here; nil if unknown.
     var branchEnd: Int?
     let narration: String
   }
 
-  /// The stops reached so far.
+  /// The points at which the lesson has paused so far, in order.
   var reachedStops: [Stop] = []
-  /// The index of the most recently visited stop.
+  /// The index in `reachedStops` of the pause that the user visited most recently.
   var lastVisitedStop: Int?
   /// The index of the next scenario line to run.
   var nextLineIndex = 0
 
-  /// Creates a lesson whose first stops were already reached at the given moments; with no moments,
-  /// the lesson starts afresh.
+  /// Creates a lesson, optionally restoring the progress of a saved session.
+  ///
+  /// `reachedStops` gives the branch and step of each pause that was already reached; if it is
+  /// empty, the lesson starts from the beginning.
   package init(_ scenario: Scenario, reachedStops: [Moment] = []) {
     self.scenario = scenario
     narrations = Self.narrations(scenario)
@@ -42,8 +44,9 @@ package struct Lesson: Sendable {
     skipStopDetailLines()
   }
 
-  /// Skips the lines that only add detail to the previous stop, so that the lesson counts as over
-  /// after its last stop.
+  /// Skips scenario lines that only add detail to the preceding pause.
+  ///
+  /// Otherwise the lesson would not count as over after its last pause.
   private mutating func skipStopDetailLines() {
     while nextLineIndex > 0, nextLineIndex < scenario.lines.count,
       scenario.lines[nextLineIndex].statement.belongsToPreviousStop
@@ -52,13 +55,15 @@ package struct Lesson: Sendable {
     }
   }
 
-  /// The moments of the stops reached so far, for the session file; the list ends before the first
-  /// stop whose branch was deleted.
+  /// The branch and step of each pause reached so far, for saving in a session file.
+  ///
+  /// The list ends before the first pause whose branch was deleted.
   package var reachedMoments: [Moment] {
     stopMoments.prefix { $0 != nil }.compactMap { $0 }
   }
 
-  /// Records a newly reached stop; `position` is the index of the scenario line that follows it.
+  /// Records that the lesson has reached a new pause; `lineIndex` is the index of the next scenario
+  /// line to run.
   mutating func reach(_ stop: Stop, before position: Int) {
     reachedStops.append(stop)
     lastVisitedStop = reachedStops.count - 1
@@ -66,8 +71,9 @@ package struct Lesson: Sendable {
     skipStopDetailLines()
   }
 
-  /// Updates the stops' branch indices after branches were deleted, given the branch names by their
-  /// old index.
+  /// Updates the branch indices in `reachedStops` after history branches were deleted.
+  ///
+  /// `oldNames` lists the names of the branches before the deletion, in index order.
   mutating func updateBranchIndices(_ oldNames: [String], toMatch history: History) {
     for index in reachedStops.indices {
       reachedStops[index].branch = reachedStops[index].branch.flatMap {
@@ -76,23 +82,25 @@ package struct Lesson: Sendable {
     }
   }
 
-  /// The number of stops, counting the end of the scenario.
+  /// The number of pauses in the lesson, counting the end of the scenario.
   package var stopCount: Int { scenario.stopCount }
 
   /// The indices of the scenario lines at which the lesson pauses.
   let stopLineIndices: [Int]
   /// The user's responses, keyed by the index of the scenario line that asks the question.
   var answers: [Int: QuestionResponse] = [:]
-  /// The user's progress on the current stop's assignment.
+  /// The user's progress on the current assignment, with the index of the pause that sets the
+  /// assignment.
   var attempt: (stop: Int, attempt: Attempt)?
-  /// The index of the stop that the user is jumping to, while the stops before it are played.
+  /// The index of the pause that the user is jumping ahead to; non-nil while the lesson is being
+  /// played up to that pause.
   var targetStop: Int?
   /// Whether the restart key was just pressed, so that a second press restarts the lesson.
   var awaitsRestartConfirmation = false
   /// The number of hints shown for the current assignment.
   var shownHintCount = 0
 
-  /// The narration text of each stop.
+  /// The text shown at each of the lesson's pauses.
   let narrations: [String]
 
   private static func narrations(_ scenario: Scenario) -> [String] {
@@ -126,11 +134,13 @@ package struct Lesson: Sendable {
 
   var isOver: Bool { nextLineIndex >= scenario.lines.count }
 
-  /// Returns the index of the latest stop at or before the current step; nil before the first stop.
+  /// Returns the index of the lesson's latest pause at or before the current step; nil before the
+  /// first pause.
   ///
-  /// A stop does not count if the current branch forked before it.
+  /// Only pauses that lie on the history's current branch count.
   package func lastPassedStop(in history: History) -> Int? {
-    // If several stops share the current step, prefer the one visited last.
+    // If the lesson pauses several times at the current step, prefer the pause that was visited
+    // last.
     if let lastVisitedStop, reachedStops.indices.contains(lastVisitedStop),
       reachedStops[lastVisitedStop].step == history.step,
       isPassed(reachedStops[lastVisitedStop], in: history)
@@ -147,7 +157,7 @@ package struct Lesson: Sendable {
 }
 
 extension Lesson.Stop {
-  /// Returns whether the history's current branch passes through this stop.
+  /// Returns whether the history's current branch includes the step at which the lesson paused.
   func isOnCurrentBranch(of history: History) -> Bool {
     guard let branch, history.branches.indices.contains(branch), step <= history.end else {
       return false
@@ -157,7 +167,8 @@ extension Lesson.Stop {
 }
 
 extension Model {
-  /// Moves to the next stop, playing more of the scenario if that stop has not been reached yet.
+  /// Moves to the lesson's next pause, playing more of the scenario if that pause has not been
+  /// reached yet.
   mutating func nextStop() {
     isRunning = false
     classroom.quizSession = nil
@@ -177,8 +188,8 @@ extension Model {
     }
   }
 
-  /// Returns to the last stop reached, or to the start of the lesson, wherever the user has moved
-  /// since.
+  /// Goes back to the furthest pause that the lesson has reached, or to the lesson's start if it
+  /// has reached none.
   mutating func returnToLesson() {
     if let last = lesson?.reachedStops.indices.last {
       visit(last)
@@ -187,7 +198,7 @@ extension Model {
     }
   }
 
-  /// Moves to the given stop, playing the scenario up to it if it has not been reached yet.
+  /// Moves to the lesson's pause with this index, playing the scenario up to it if necessary.
   mutating func goTo(stop: Int) {
     isRunning = false
     guard let lesson else { return }
@@ -197,7 +208,7 @@ extension Model {
     playToStop()
   }
 
-  /// Moves back to the previous stop, or to the start if there is none.
+  /// Moves back to the lesson's previous pause, or to the start if there is none.
   mutating func previousStop() {
     isRunning = false
     classroom.quizSession = nil
@@ -215,14 +226,15 @@ extension Model {
     }
   }
 
-  /// Shows a notice when the lesson continues on a new branch because the user added steps after
-  /// the previous stop.
+  /// Shows a notice if the lesson had to continue on a new history branch, because the user added
+  /// steps after its previous pause.
   mutating func reportLessonBranch() {
     guard notice == nil, let stop = lesson?.reachedStops.dropLast().last, let branch = stop.branch,
       let end = stop.branchEnd, history.branch != branch, history.branches.indices.contains(branch),
       history.branches[branch].end > end
     else { return }
-    // A search adds one step to the lesson's branch, and puts its result on another.
+    // A single added step does not count as a change by the user: the `search` command adds one
+    // such step here, and puts the attack that it finds on another branch.
     let added: [RecordedAction] = history.recordedActions(
       of: branch, after: end, upTo: history.branches[branch].end)
     let hasChanges: Bool = added != [.steps(1)] && added != [.wait(BranchBuilder.idleStep)]
@@ -247,22 +259,25 @@ extension Model {
   }
 }
 
-/// Plays a lesson continuously between its stops.
+/// Animates a lesson event by event from one pause to the next.
 extension Model {
-  /// Starts playback that pauses at the lesson's next stop; returns false if ordinary playback
+  /// Starts playback that ends at the lesson's next pause; returns false if ordinary playback
   /// should be used instead.
   ///
-  /// Ordinary playback applies without a lesson, after its end, and during free play.
+  /// Ordinary playback applies without a lesson, after the lesson's end, and while the user is
+  /// experimenting or solving an assignment.
   mutating func runToStop() -> Bool {
     guard playback.direction == nil, let lesson else { return false }
-    // The user controls the cluster until the assignment is solved; only the next-stop key skips it.
+    // While an assignment is unsolved, the user controls the cluster, so playback must not advance
+    // the lesson. Only the key for the next pause skips the assignment.
     if let attempt = lesson.attempt?.attempt, !attempt.isSolved { return false }
     let currentStop = lesson.lastPassedStop(in: history)
     let next = currentStop.map { $0 + 1 } ?? 0
     if lesson.reachedStops.indices.contains(next) {
       let stop = lesson.reachedStops[next]
       guard stop.step > history.step, stop.isOnCurrentBranch(of: history) else {
-        // If the user has done nothing since the last stop, the lesson continues to the next one.
+        // Playback cannot reach the next pause. Jump to it, but only if the user has not moved
+        // since the previous pause.
         guard let currentStop, lesson.reachedStops[currentStop].step == history.step else {
           return false
         }
@@ -279,7 +294,7 @@ extension Model {
     return true
   }
 
-  /// Whether the current step is one of the lesson's stops.
+  /// Whether the lesson pauses at the current step.
   var isAtStop: Bool {
     lesson?.reachedStops.contains { $0.step == history.step && $0.isOnCurrentBranch(of: history) }
       == true
@@ -301,10 +316,10 @@ extension Model {
   }
 }
 
-/// The tab that a lesson shows, and what it highlights.
+/// Switches to the tab and selection that a lesson asks for.
 extension Model {
-  /// Applies the tab, selection and size that the lesson sets for the current stop; the user may
-  /// change them afterwards.
+  /// Applies the tab, selection and display size that the lesson specifies for its current pause;
+  /// the user may change them afterwards.
   mutating func showLessonTab() {
     guard let lesson, let stop = lesson.lastPassedStop(in: history) else { return }
     let stopDisplay = lesson.scenario.display(
@@ -312,7 +327,7 @@ extension Model {
     if let replica = stopDisplay.replica { cursor.select(replica) }
     if let isBig = stopDisplay.isBig { display.isLarge = isBig }
     if let tabSelection = stopDisplay.tabSelection { show(tabSelection) }
-    // Scroll to any rule that the lesson points at.
+    // Scroll the Rules tab to any rule that the lesson highlights.
     for case .rule(let rule) in stopDisplay.highlights { show(rule) }
   }
 
@@ -328,7 +343,8 @@ extension Model {
     case .quorums(let n): (cursor.tab, cursor.sequence) = (.quorums, n)
     case .viewChange(let view): (cursor.tab, tabs[ViewChangeTab.self].view) = (.viewChange, view)
     case .message(let reference):
-      // A message that is no longer in flight cannot be shown; `check` reports such a scenario.
+      // A message that is no longer in flight cannot be shown; `pbftscope check` reports this as an
+      // error in the scenario.
       showMessage(reference.flatMap { try? world.envelope($0).id })
     case .rules(let rule):
       (cursor.tab, tabs[RulesTab.self].isSearchable) = (.rules, false)

@@ -3,11 +3,11 @@ internal import Language
 internal import Scenarios
 internal import Simulation
 
-/// The lines of a scenario up to the lesson's next stop, while they are being played.
+/// The progress of playing a scenario from one pause in a lesson to the next.
 ///
-/// A breakpoint set by the user must not cut the scenario's runs short, because the following lines
-/// would come too early. So the scenario is played to its stop, and the user is then taken to the
-/// step where the breakpoint became true.
+/// A user's breakpoint must not interrupt the scenario's `run` commands, because the following
+/// commands would then happen too early. So the scenario is played all the way to the pause, and
+/// the history is then rewound to the step where the breakpoint became true.
 struct LessonSegment: Sendable {
   /// The point in the history at which the segment began.
   fileprivate let start: Moment
@@ -17,9 +17,10 @@ struct LessonSegment: Sendable {
   fileprivate let userBreakpoints: [Condition]
   /// All breakpoints that were set when the segment began.
   fileprivate let initialBreakpoints: [Condition]
-  /// Whether the user added steps after the last stop; those steps stay on a separate branch.
+  /// Whether the user added steps after the lesson's previous pause; those steps stay on a separate
+  /// branch.
   fileprivate let hasUserSteps: Bool
-  /// Whether the segment is played back event by event, instead of jumping to the stop.
+  /// Whether the segment is shown event by event, instead of jumping straight to its end.
   fileprivate var playsBack = false
   /// The index of the next scenario line to run.
   fileprivate var nextLineIndex: Int
@@ -29,7 +30,7 @@ struct LessonSegment: Sendable {
 }
 
 extension Model {
-  /// Starts playing the scenario up to the lesson's next stop.
+  /// Starts playing the scenario up to the lesson's next pause.
   mutating func playToStop(running playsBack: Bool = false) {
     guard let lesson else { return }
     let breakpoints = lesson.breakpoints(upTo: lesson.nextLineIndex)
@@ -43,8 +44,9 @@ extension Model {
     beginWork()
   }
 
-  /// Runs scenario lines until it reaches a stop or a command, which is queued because it may take
-  /// long.
+  /// Runs scenario lines up to the lesson's next pause or the next command.
+  ///
+  /// A command is queued as pending work instead of being run here, because it may take long.
   mutating func continueSegment(_ segment: LessonSegment) {
     guard let lesson else { return }
     var segment = segment
@@ -63,7 +65,8 @@ extension Model {
         guard line.isStop else { continue }
         if let caption = line.caption { segment.narrationParts.append(caption) }
         return finishSegment(segment)
-      // `control` lines describe a separate control run, which a lesson does not play.
+      // `control` lines are checked only in a separate run with all rules enabled, so a lesson
+      // skips them.
       case .control: continue
       case .expect(let condition):
         if !world.meets(expectation: condition) {
@@ -89,18 +92,20 @@ extension Model {
       "line \(lesson.scenario.lines[segment.nextLineIndex - 1].number): \(text)"
   }
 
-  /// The step that the lesson itself has reached on this branch.
+  /// The last step on the current branch that belongs to the lesson rather than to the user.
   ///
-  /// A stop that is reached without any event does not include what the user has done since the
-  /// previous stop.
+  /// If the lesson has run no step since its previous pause, any steps that the user added after
+  /// that pause are excluded.
   private var endOfLesson: Int {
     guard let last = lesson?.reachedStops.last else { return history.step == 0 ? 0 : history.end }
     return last.branch == history.branch && last.step == history.step
       ? last.branchEnd ?? last.step : history.end
   }
 
-  /// Explains why the current `run until` line's condition was not reached and how to go back;
-  /// empty for other lines.
+  /// Returns text that explains why the current `run until` line did not reach its condition, and
+  /// how to go back.
+  ///
+  /// The text is empty if the current line is not a `run until`.
   func missedConditionExplanation(_ segment: LessonSegment) -> String {
     guard let lesson,
       case .command(.runUntil(let condition, _)) = lesson.scenario.lines[segment.nextLineIndex - 1]
@@ -113,14 +118,16 @@ extension Model {
     return (reason.isEmpty ? "" : " (\(reason))") + "; \(hint(.goBack)) to the previous stop"
   }
 
-  /// Returns the user's breakpoints, except those that the scenario has also set by now.
+  /// Returns the user's breakpoints, except those that the scenario lines run so far have also set.
   private func userOnlyBreakpoints(on segment: LessonSegment) -> [Condition] {
     let scenarioBreakpoints = lesson?.breakpoints(upTo: segment.nextLineIndex) ?? []
     return segment.userBreakpoints.filter { !scenarioBreakpoints.contains($0) }
   }
 
-  /// Records the stop that ends the segment, and shows it or rewinds to replay the steps leading to
-  /// it.
+  /// Records the pause that ends the segment.
+  ///
+  /// The history then stays at that step, or is rewound to animate the segment or to look for a
+  /// user's breakpoint.
   private mutating func finishSegment(_ segment: LessonSegment) {
     if let firstProblem = segment.firstProblem { showError(firstProblem) }
     let end = endOfLesson
@@ -145,8 +152,8 @@ extension Model {
       }
       return
     }
-    // Rewind to look for a user breakpoint, unless a problem is shown: that message refers to the
-    // current step.
+    // Rewind to look for a user's breakpoint, unless an error is shown, because the error refers to
+    // the current step.
     guard !segment.userBreakpoints.isEmpty, notice == nil, stopStep > segment.start.step,
       moment(segment.start.step) == segment.start
     else { return reportLessonBranch() }

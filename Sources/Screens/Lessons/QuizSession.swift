@@ -2,7 +2,7 @@ internal import Scenarios
 internal import Simulation
 internal import Teaching
 
-/// A series of generated questions about the steps that the user visits, with the score.
+/// A running quiz: generated questions about the simulation's current state, and the user's score.
 struct QuizSession: Sendable {
   private var quiz: Quiz
   private var item: QuizItem

@@ -1,9 +1,13 @@
 internal import Language
 internal import Scenarios
 
-/// The exercises that the user has solved, each with the fewest commands used.
+/// The exercises that the user has solved, each with the number of commands in the user's shortest
+/// solution.
 package struct SolvedExercises: Hashable, Sendable {
-  /// The fewest commands used to solve each exercise, keyed by its current name.
+  /// The fewest commands with which the user has solved each exercise, keyed by the exercise's
+  /// name.
+  ///
+  /// A renamed exercise is stored under its new name.
   package private(set) var fewestCommands: [String: Int] = [:]
 
   package init() {}
@@ -105,7 +109,8 @@ extension Model {
       return .none
     }
     library.solved.markUnsolved(exercise.name)
-    // An exercise reset from the Start tab's list is not opened.
+    // If the user resets an exercise from the list on the Start tab, mark it as unsolved without
+    // opening it.
     if tab == .start {
       notice = Notice("\(exercise.name) is now marked as unsolved")
       return .none

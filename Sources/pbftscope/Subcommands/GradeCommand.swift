@@ -79,7 +79,8 @@ struct GradeCommand: ParsableCommand {
     StandardStreams.writeMessage(notes.map { "pbftscope: \($0)" }.joined(separator: "\n"))
   }
 
-  /// Whether only one result can be written, so that all files are taken for one student's upload.
+  /// Returns whether all files must be treated as one student's upload, because the output can hold
+  /// only one result.
   private func mustBeOneStudent(_ students: [Student], _ exercise: Exercise) throws -> Bool {
     guard format.isSingleSubmission, students.count > 1 else { return false }
     if let output {
@@ -99,8 +100,10 @@ struct GradeCommand: ParsableCommand {
     let notes: [String]
   }
 
-  /// Grades one student; if `scenario` is given, it is replayed with a seed derived from the file's
-  /// name.
+  /// Grades one student's submission.
+  ///
+  /// If `scenario` is given, the exercise is rebuilt from it with a seed derived from the submitted
+  /// file's name.
   private static func grade(_ student: Student, _ shared: Exercise, seeding scenario: Scenario?)
     -> Result
   {
@@ -144,7 +147,8 @@ struct GradeCommand: ParsableCommand {
 
   private func write(_ report: GradeReport, to path: String?) throws(FileError) {
     let text: String = report.text(format, context: context)
-    // CSV has made its fields safe already, and its lines must end in CR LF.
+    // Do not escape control characters in CSV output: its fields are already escaped, and its CR LF
+    // line endings must stay intact.
     let safe: String = format == .csv ? text : visibleLines(text)
     guard let path else {
       guard let problem = StandardStreams.write(Array(safe.utf8), to: STDOUT_FILENO) else { return }
@@ -155,7 +159,8 @@ struct GradeCommand: ParsableCommand {
     try file.finishAndReport()
   }
 
-  /// The submission's metadata, from the environment variables that the Classroom 50 runner sets.
+  /// The submission's metadata, from the environment variables that the autograding service
+  /// Classroom 50 sets.
   private var context: GradeReport.Context {
     guard format == .classroom50 else { return [] }
     let environment = ProcessInfo.processInfo.environment

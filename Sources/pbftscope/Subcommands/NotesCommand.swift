@@ -54,7 +54,8 @@ struct NotesCommand: ParsableCommand {
     }
   }
 
-  /// Returns the speaker notes for a session's current stop, and the lesson's planned duration.
+  /// Returns the speaker notes for the point that the session's lesson has reached, and the
+  /// lesson's planned duration.
   private static func notes(_ path: String) throws -> (text: String, minutes: Int?) {
     let opened = try SessionFile.loadOrExit(path)
     guard let lesson = opened.lesson else { return ("no lesson is open in \(path)", nil) }
@@ -71,10 +72,10 @@ struct NotesCommand: ParsableCommand {
   }
 }
 
-/// The notes that the teacher sees for the current and the next stop of a lesson.
+/// The notes that the teacher sees for the current and the next stop (a pause in a lesson).
 struct SpeakerNotes {
   let outline: LessonOutline
-  /// The stop that was passed last, counted from zero; nil before the first.
+  /// The zero-based index of the last pause that the lesson passed; nil before the first pause.
   let stopIndex: Int?
 
   init(_ outline: LessonOutline, at stopIndex: Int?) {
@@ -116,7 +117,8 @@ struct SpeakerNotes {
     return lines
   }
 
-  /// Returns the solution from the later stop that reveals the question's answer.
+  /// Returns a question's solution, which is stored with the later pause in the lesson that reveals
+  /// the answer.
   private func answer(to question: Question) -> Solution? {
     outline.stops.first { $0.question == question && $0.solution != nil }?.solution
   }

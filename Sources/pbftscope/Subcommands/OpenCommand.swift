@@ -59,8 +59,8 @@ struct OpenCommand: ParsableCommand {
     let preferences = try displayOptions.preferences()
     let tab = try self.tab.map(Tab.init(option:))
     let limit = try historyOptions.limit()
-    // Record the file's state before reading it, so that a concurrent change is not overwritten by
-    // `save`.
+    // Record the file's size and modification time before reading it, so that `save` does not
+    // overwrite a change that another program makes meanwhile.
     let files = OverwritableFiles([file].compactMap { $0 }.map(SessionFile.absolutePath))
     let opened = try openSession(limit, preferences)
     let scenarioArgument = file.map(shellWord) ?? "1-normal-case"
@@ -72,7 +72,8 @@ struct OpenCommand: ParsableCommand {
     }
     var model = Model(history: opened.history, lesson: opened.lesson, theme: preferences.theme)
     let folder = historyOptions.journal ? StateFolder() : nil
-    // By default, show the tour on the first start, unless a file or plain mode was requested.
+    // By default, show the introductory tour on the first start, unless a file or `--plain` was
+    // given.
     if tour ?? (!plain && file == nil && folder?.isFirstRun() == true) { model.toggleTour() }
     if let tab { model.start(on: tab) }
     let journal = folder.map { Journal(of: model, from: opened, in: $0) }

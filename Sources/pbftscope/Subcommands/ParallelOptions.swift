@@ -2,7 +2,8 @@ internal import ArgumentParser
 internal import Platform
 internal import Search
 
-/// The options with which `search` and `soak` use several processors or machines.
+/// The options that spread the `search` and `soak` (random fault testing) commands over several
+/// processors or machines.
 struct ParallelOptions: ParsableArguments {
   @Option(help: "The number of parallel simulations. Default: one per processor.")
   var jobs: Int?

@@ -124,15 +124,15 @@ struct QuizCommand: ParsableCommand {
 
   private static func playedHistory(_ scenario: Scenario, _ path: String) throws -> History {
     var scenario = scenario
-    // Use ideal signatures: questions never show signatures, and real ones would take most of the
-    // time.
+    // Use simulated (`.ideal`) signatures: questions never show signatures, and computing real ones
+    // would take most of the time.
     scenario.configuration.scheme = .ideal
     var player = ScenarioPlayer(scenario)
     do throws(LanguageError) { try player.play() } catch { throw fail("\(path): \(error)") }
     return player.history
   }
 
-  /// Whether a path names a zip file, and not a folder that happens to have the extension.
+  /// Returns whether a path ends in `.zip` and is not an existing folder.
   private static func isArchive(_ path: String) -> Bool {
     path.lowercased().hasSuffix(".zip") && !isFolder(path)
   }

@@ -89,8 +89,8 @@ struct Resume: ParsableCommand {
       "\(path): this file holds no session to resume; open it with `pbftscope \(shellWord(path))`")
   }
 
-  /// Opens and replays the journal to resume; if the newest journal fails, the error suggests an
-  /// older one.
+  /// Opens and replays the journal to resume; if the newest journal cannot be loaded, the error
+  /// suggests an older one.
   private func recover(
     _ folder: StateFolder, _ limit: Int, _ preferences: ResolvedPreferences
   ) throws(FileError) -> (JournalFile, RecoveredSession) {
@@ -128,7 +128,7 @@ struct Resume: ParsableCommand {
       return journal
     }
     for entry in folder.entries {
-      // Skip journals that are in use, or that a power cut left without a session.
+      // Skip journals that are in use, and those that lost their `session` line in a power cut.
       if let journal = try? JournalFile(appendingTo: entry.path),
         (try? RecoveredSession.hasSession(journal)) == true
       {

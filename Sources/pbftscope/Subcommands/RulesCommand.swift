@@ -4,7 +4,7 @@ internal import Language
 internal import PBFT
 internal import Platform
 
-/// `pbftscope rules [NAME]`: the catalogue of rules.
+/// `pbftscope rules [NAME]`: lists the protocol's rules, or explains one.
 struct RulesCommand: ParsableCommand {
   static let configuration = CommandConfiguration(
     commandName: "rules",

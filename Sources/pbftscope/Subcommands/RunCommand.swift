@@ -81,8 +81,8 @@ struct Run: ParsableCommand {
     let configuration = player.history.world.configuration
     traceFile?.write(
       Trace.header(configuration.adapted(to: tracedProtocol), program: PBFTScope.version) + "\n")
-    // A trace holds one timeline. If the scenario goes back in time, its final branch is traced
-    // after the run.
+    // A trace holds one linear run. If the scenario rewinds, only the history branch on which it
+    // ends is traced, after the run.
     let tracesWhileRunning = !scenario.needsHistory
     var labeller = DigestLabeller(configuration)
     var lastCommentedLine = 0
@@ -163,7 +163,8 @@ struct Run: ParsableCommand {
     return chosen
   }
 
-  /// The run of a protocol that receives the same commands at the same times as `main`.
+  /// Returns the history of `tracedProtocol` when it receives the same commands at the same times
+  /// as in `mainHistory`.
   private func history(of traced: ReplicationProtocol, beside main: History) throws -> History {
     guard traced != main.world.settings.protocol else { return main }
     var main: History = main
@@ -183,8 +184,8 @@ struct Run: ParsableCommand {
     return mirror.history
   }
 
-  /// Returns the comment that `--plain` prints for a statement: its narration, or the text of a
-  /// time-travel command.
+  /// Returns the comment that `--plain` prints for a statement: its narration, or the command
+  /// itself if it moves through the history.
   private static func comment(_ statement: Scenario.Statement) -> String? {
     switch statement {
     case .say(let text): text

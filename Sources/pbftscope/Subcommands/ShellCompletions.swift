@@ -22,8 +22,8 @@ extension CompletionKind {
   static var tab: CompletionKind { .list(Tab.allCases.map(\.typedTitle)) }
   static var rule: CompletionKind { .list(Rule.allCases.map(\.name)) }
 
-  /// Returns the paths that start with the typed text; hidden files are included only after a
-  /// leading dot.
+  /// Returns the paths that start with the typed text; hidden files are included only if the typed
+  /// name starts with a dot.
   private static func files(_ typed: String) -> [String] {
     let folder = typed.lastIndex(of: "/").map { String(typed[...$0]) } ?? ""
     let names =

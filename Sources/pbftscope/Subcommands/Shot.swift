@@ -112,8 +112,9 @@ struct Shot: ParsableCommand {
     ("del", .delete),
   ]
 
-  /// Loads the file, and plays it to `--stop`; without that option, a scenario is played to its
-  /// end.
+  /// Loads the file, and plays its lesson up to the pause that `--stop` names.
+  ///
+  /// Without that option, a scenario is played to its end.
   private func makeModel(_ theme: Theme) throws -> Model {
     let opened = try SessionFile.loadOrExit(file)
     for line in opened.report.lines { StandardStreams.writeMessage("pbftscope: \(file): \(line)") }

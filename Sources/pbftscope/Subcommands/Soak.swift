@@ -115,8 +115,8 @@ struct Soak: ParsableCommand {
       }
       progress.clear()
       report.minimisedFailure = shortest
-      // Save first but defer any error, so that saving the scenario and printing the report cannot
-      // prevent each other.
+      // Save the scenario before printing, in case printing fails. If saving fails, throw that
+      // error only after the report is printed.
       do { report.path = print ? nil : try save(shortest) } catch { problem = error }
     }
     if parallel.json {

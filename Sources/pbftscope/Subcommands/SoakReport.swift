@@ -4,7 +4,7 @@ internal import PBFT
 internal import Search
 internal import Simulation
 
-/// The result of `soak`, as lines of text or as JSON.
+/// The result of the `soak` command's random fault testing, as lines of text or as JSON.
 struct SoakReport {
   private let tally: WalkStatistics
   private let failure: WalkOutcome?
@@ -12,7 +12,7 @@ struct SoakReport {
   private let shard: Shard
   private let seconds: Double
   private let rulesOff: [Rule]
-  /// The failure after it was minimised.
+  /// The failing run, reduced to the commands that are needed to reproduce the failure.
   var minimisedFailure: WalkOutcome?
   /// The path of the file in which the minimised failure was saved.
   var path: String?

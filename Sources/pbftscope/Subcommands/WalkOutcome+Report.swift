@@ -5,7 +5,7 @@ internal import Search
 internal import Simulation
 
 extension WalkOutcome {
-  /// One sentence for each violation, and one for a stall.
+  /// One sentence for each invariant violation, and one more if the run stopped making progress.
   var problemDescriptions: [String] {
     let formatter: EventFormatter = violatingWorld?.formatter ?? EventFormatter()
     return violations.map { formatter.sentence($0) } + [livenessFailure].compactMap { $0 }

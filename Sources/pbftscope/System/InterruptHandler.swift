@@ -1,8 +1,8 @@
 internal import Platform
 internal import Scenarios
 
-/// Handles Ctrl-C in plain mode: it cancels the running command, and at the prompt it ends the
-/// program.
+/// Handles Ctrl-C in the line-based `--plain` mode: Ctrl-C cancels the running command, or at the
+/// prompt ends the program.
 ///
 /// While a command runs, the signal is blocked and polled, so that no operation is cut off in the
 /// middle.
@@ -27,7 +27,7 @@ enum InterruptHandler {
     return body()
   }
 
-  /// Whether the user has typed Ctrl-C since the work began.
+  /// Returns whether the user has pressed Ctrl-C while the signal was blocked.
   @Sendable static func isPending() -> Bool {
     var signals = sigset_t()
     return sigpending(&signals) == 0 && sigismember(&signals, SIGINT) == 1

@@ -1,11 +1,12 @@
 internal import Platform
 
-/// One line on stderr that shows how far a search is; it appears only on a terminal.
+/// A line on stderr that shows the progress of a search; the line appears only if stderr is a
+/// terminal.
 struct ProgressLine {
   private let isShown: Bool = isatty(STDERR_FILENO) == 1
   private var lastSecond: Int = -1
 
-  /// Shows a text, at most once in each second since the search began.
+  /// Shows `text`, unless the line was already updated during this elapsed `second` of the search.
   mutating func show(_ text: @autoclosure () -> String, atSecond second: Int) {
     guard isShown, second != lastSecond else { return }
     lastSecond = second

@@ -12,8 +12,8 @@ internal import Platform
 
     /// Starts `program`, by default the running executable, in a pseudo-terminal of the given size.
     ///
-    /// The folder `state` holds its journals and settings. Returns nil if the terminal or the
-    /// process cannot be created.
+    /// The program keeps its journals and settings in the folder `state`. Returns nil if the
+    /// terminal or the process cannot be created.
     init?(
       _ arguments: [String], of program: String? = nil, columns: UInt16, rows: UInt16,
       state: String, environment changes: [String: String] = [:]
@@ -73,8 +73,8 @@ internal import Platform
       close(master)
     }
 
-    /// Reads the program's output until the time limit or until `wanted` appears; returns whether
-    /// it appeared.
+    /// Reads the program's output until the time limit or until `expectedText` appears; returns
+    /// whether the text appeared.
     @discardableResult
     func read(for limit: Duration, until wanted: String? = nil) -> Bool {
       let begin = ContinuousClock.now
@@ -98,7 +98,7 @@ internal import Platform
 
     func type(_ text: String) { send(Array(text.utf8)) }
 
-    /// Sends bytes as the terminal would.
+    /// Sends bytes to the program as terminal input.
     func send(_ bytes: [UInt8]) { _ = Platform.write(master, bytes, bytes.count) }
 
     /// The CPU time used by all threads of the process; nil if `/proc` does not report it.

@@ -17,9 +17,9 @@ enum StandardStreams {
     // End the program when the reader of its output pipe exits, even if the parent process ignores
     // SIGPIPE.
     signal(SIGPIPE, SIG_DFL)
-    // Occupy any closed standard stream, or the next opened file would get its descriptor and
-    // receive messages. `/dev/null` is opened in the wrong direction, so using the stream still
-    // fails.
+    // Open `/dev/null` in place of any closed standard stream. Otherwise the next opened file would
+    // get that descriptor, and messages would be written into it. Stdin is opened write-only and
+    // the others read-only, so using the stream still fails.
     for stream in STDIN_FILENO...STDERR_FILENO where fcntl(stream, F_GETFD) < 0 {
       _ = open("/dev/null", stream == STDIN_FILENO ? O_WRONLY : O_RDONLY)
     }

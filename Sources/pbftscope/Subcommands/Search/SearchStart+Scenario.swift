@@ -7,10 +7,10 @@ internal import Simulation
 
 /// Converts an attack that the search found into a scenario.
 extension SearchStart {
-  /// Returns a scenario that reaches the search's start state, replays the attack and expects its
-  /// goal.
+  /// Returns a scenario that reaches the search's start state, replays the attack and checks that
+  /// the goal condition holds.
   ///
-  /// The scenario pauses to show the sentences of the explanation.
+  /// The scenario pauses to show the sentences of `explanation`.
   func scenario(with attack: Attack, _ explanation: AttackExplanation) -> Scenario {
     var lines: [Scenario.Statement] = statements + [.lesson(.show(.diagram))]
     var replay: World = world
@@ -23,8 +23,8 @@ extension SearchStart {
         title: "An attack that reaches: \(attack.goal.text)", configuration: world.configuration,
         statements: lines.dropLast() + checks + lines.suffix(1))
     }
-    // A `control` line checks that the attack fails with all rules enabled, so the disabled rules
-    // are the cause.
+    // A scenario's `control` line is checked in a run with all rules enabled. If the attack fails
+    // in that run, the disabled rules are its cause.
     let controlled: Scenario = scenario(checking: [
       .expect(attack.goal), .control(.not(attack.goal)),
     ])
@@ -36,8 +36,8 @@ extension SearchStart {
 
   /// Returns the scenario lines for a command and the sentences that explain it.
   ///
-  /// A `run` command is split, so that the scenario pauses at the millisecond of each sentence's
-  /// event.
+  /// A `run` command is split into shorter runs, so that each sentence appears when the event that
+  /// it describes happens, rounded up to a millisecond.
   private static func lines(
     for command: Command, _ sentences: [BranchBuilder.StepNote], in world: inout World
   ) -> [Scenario.Statement] {

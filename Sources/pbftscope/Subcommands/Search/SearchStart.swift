@@ -25,7 +25,8 @@ struct SearchStart {
       throw fail("--world: \(file) sets up its own cluster; edit its `world` line instead")
     }
     let text: String = try readText(file)
-    // Other subcommands reject a scenario without commands, but a `world` line is enough to search from.
+    // Accept a file that has only a cluster configuration (a `world` line). The parser rejects a
+    // scenario without commands, so append `stop`.
     if let configurationOnly = try? Scenario(parsing: text + "\nstop\n"),
       configurationOnly.lines.count == 1,
       !text.allSatisfy(\.isWhitespace)
@@ -43,8 +44,10 @@ struct SearchStart {
     try disable(rulesOff)
   }
 
-  /// Plays a scenario; a failed expectation is only a warning, because the scenarios that `soak`
-  /// saves end with one.
+  /// Plays a scenario and returns its history.
+  ///
+  /// A failed `expect` line is only a warning, because the scenarios that the `soak` command saves
+  /// end with a failing `expect`.
   private static func play(_ scenario: Scenario, of file: String) throws -> History {
     var player: ScenarioPlayer = ScenarioPlayer(scenario)
     do throws(LanguageError) { try player.play() } catch {
@@ -71,8 +74,10 @@ struct SearchStart {
     }
   }
 
-  /// Returns statements that reproduce the history: the scenario's commands if they do, or else the
-  /// recorded actions.
+  /// Returns scenario statements that reproduce `history`.
+  ///
+  /// These are the scenario's own commands if replaying them reaches the same state, and otherwise
+  /// the actions that `history` recorded.
   private static func statements(leadingTo history: History, of scenario: Scenario)
     -> [Scenario.Statement]
   {

@@ -6,7 +6,8 @@ internal import PBFT
 internal import Search
 internal import Simulation
 
-/// `pbftscope search FILE --goal CONDITION`: searches for an attack without a screen.
+/// `pbftscope search FILE --goal CONDITION`: runs a headless search for faults that make the goal
+/// condition true.
 struct SearchSubcommand: ParsableCommand {
   static let configuration: CommandConfiguration = CommandConfiguration(
     commandName: "search",
