@@ -1,2 +1,3 @@
-/// The words near the start of every exported run, by which the program recognises its own files.
+/// The text placed near the start of every exported file, so that the program can recognise files
+/// that it wrote.
 package let exportSignature: String = "Exported by PBFTScope"

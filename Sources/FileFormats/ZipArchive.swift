@@ -13,9 +13,10 @@ package struct ZipArchive: Sendable {
   private static let utf8Flag: Int = 1 << 11
   /// 1 January 1980, the earliest date of the format.
   private static let date: Int = 1 << 5 | 1
-  /// The system that made the archive is Unix, so that `fileMode` applies.
+  /// The "version made by" field, which names Unix as the creating system so that unzip tools apply
+  /// `fileMode`.
   private static let creator: Int = 3 << 8 | version
-  /// A regular file that everyone may read.
+  /// The Unix mode of every entry: a regular file with the permissions `rw-r--r--`.
   private static let fileMode: Int = 0o100644
 
   package init() {}

@@ -4,9 +4,11 @@ extension String {
   /// The characters with which a spreadsheet starts a formula, and their full-width forms.
   private static let formulaSigns: Set<Unicode.Scalar> = Set("=+-@＝＋－＠".unicodeScalars)
 
-  /// The text as one field on one line, with an apostrophe before anything that could start a formula.
+  /// The text escaped as a single-line CSV field.
   ///
-  /// Some spreadsheets split rows at semicolons or tabs, so a cell can also start after those.
+  /// An apostrophe is inserted before any character that a spreadsheet could read as the start of a
+  /// formula. That includes characters after a semicolon or tab, because some spreadsheets start a
+  /// new cell there.
   package var escapedForCSV: String {
     var field: String.UnicodeScalarView = String.UnicodeScalarView()
     var (mayStartCell, needsQuotes): (Bool, Bool) = (true, false)

@@ -1,10 +1,10 @@
 internal import Language
 
 extension String {
-  /// The text as a question, an answer or feedback in Moodle's GIFT format.
+  /// The text escaped for use as a question, an answer or feedback in Moodle's GIFT format.
   ///
-  /// Moodle reads unmarked text as HTML, so the result starts with `[plain]`. That also keeps a
-  /// leading `[html]` or `%50%` from being read as a format or a weight.
+  /// The result starts with `[plain]`, because Moodle otherwise reads the text as HTML. The prefix
+  /// also stops a leading `[html]` or `%50%` from being read as a format tag or an answer's weight.
   package var escapedForGIFT: String {
     var output: String = "[plain]"
     for scalar in unicodeScalars {

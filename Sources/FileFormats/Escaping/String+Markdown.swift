@@ -23,7 +23,8 @@ extension String {
     return output
   }
 
-  /// The scalar that would make a line with this text a list item, a rule or a heading's underline.
+  /// The index of a leading marker that Markdown would read as a list item, a horizontal rule or a
+  /// heading's underline; nil if there is none.
   private var markdownBlockMarker: Index? {
     let scalars: UnicodeScalarView = unicodeScalars
     guard let index: Index = scalars.firstIndex(where: { !("0"..."9").contains($0) }) else {

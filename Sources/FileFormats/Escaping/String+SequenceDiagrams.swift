@@ -19,7 +19,11 @@ extension String {
     }
   }
 
-  /// Keeps letters and digits, and the given punctuation unless it comes first or is repeated.
+  /// Replaces each scalar with the escape that `code` returns, except for letters, digits and the
+  /// given punctuation.
+  ///
+  /// That punctuation is escaped too if it starts the text or is doubled. Non-ASCII letters are
+  /// kept only if `keepsNonASCII` is true.
   private func escapingScalars(
     keeping punctuation: String, andNonASCII keepsNonASCII: Bool,
     code: (Unicode.Scalar) -> String

@@ -13,7 +13,8 @@ extension String {
       case "<": output += "&lt;"
       case ">": output += "&gt;"
       case "\"": output += "&quot;"
-      // In an attribute, a parser would turn these two into spaces.
+      // Escape tabs and line feeds, because an XML parser would turn them into spaces inside an
+      // attribute.
       case "\t": output += "&#9;"
       case "\n": output += "&#10;"
       case "\u{fffe}", "\u{ffff}": output += "\u{fffd}"

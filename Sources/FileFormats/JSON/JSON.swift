@@ -19,9 +19,9 @@ package enum JSON: Sendable, Equatable {
   /// The maximum total number of values in a document, which bounds the memory needed to parse it.
   package static let valueLimit: Int = 5_000_000
 
-  /// Reads one value from UTF-8, such as a line of a trace.
+  /// Parses one JSON value from UTF-8 bytes.
   ///
-  /// If an object repeats a name, its last value counts.
+  /// If an object has a duplicate key, the last value is kept.
   package init(parsing bytes: [UInt8], valueLimit: Int = JSON.valueLimit) throws(JSONError) {
     var reader: JSONReader = JSONReader(bytes, valueLimit: valueLimit)
     self = try reader.document()

@@ -2,7 +2,8 @@
 ///
 /// It is never converted to floating point, which would make distinct large integers compare equal.
 package struct JSONNumber: Hashable, Sendable {
-  /// Plain decimal notation, or digits and an exponent if that would need many zeros.
+  /// The number in plain decimal notation, or in exponent notation if the plain form would need
+  /// many zeros.
   package let text: String
 
   /// The maximum number of zeros that plain notation may add to the significant digits.

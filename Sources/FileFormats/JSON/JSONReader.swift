@@ -1,8 +1,9 @@
 internal import Cells
 
-/// A parser for JSON (RFC 8259) that takes linear time and bounded stack on any input.
+/// A parser for JSON (RFC 8259) that takes linear time and bounded stack space on any input.
 ///
-/// It also accepts unescaped control characters in strings, which have only one meaning.
+/// Unlike the standard, it accepts unescaped control characters in strings, since they are
+/// unambiguous.
 struct JSONReader {
   private let bytes: [UInt8]
   private let valueLimit: Int
@@ -17,7 +18,7 @@ struct JSONReader {
 
   init(_ bytes: [UInt8], valueLimit: Int) { (self.bytes, self.valueLimit) = (bytes, valueLimit) }
 
-  /// Reads one value that takes up all the bytes.
+  /// Parses the whole input as one JSON value, and throws if anything but white space follows it.
   mutating func document() throws(JSONError) -> JSON {
     let result: JSON = try value(depth: 0)
     skipWhiteSpace()
@@ -51,7 +52,8 @@ struct JSONReader {
   private mutating func object(depth: Int) throws(JSONError) -> JSON {
     offset += 1
     var members: [(String, JSON)] = []
-    // Keyed by bytes, because Swift's strings are equal if they are canonically equivalent.
+    // Look up keys by their bytes, because `String` would treat differently encoded but equivalent
+    // Unicode text as the same key.
     var indices: [[UInt8]: Int] = [:]
     if consumeToken("}") { return .object(members) }
     repeat {

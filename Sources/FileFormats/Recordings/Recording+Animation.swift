@@ -2,10 +2,10 @@ internal import Cells
 internal import Language
 
 extension Recording {
-  /// The recording as an SVG image that repeats for ever, without scripts.
+  /// Returns the recording as an animated SVG image that loops forever and needs no scripts.
   ///
-  /// Each distinct row is drawn once, and shown when it is due. A viewer without animation shows the
-  /// last screen.
+  /// Each distinct row is drawn once, and made visible only during the frames that contain it. A
+  /// viewer that does not support animation shows the last frame.
   package func animatedSVG(description: String) -> String {
     var body: [String] = []
     for y in 0..<size.rows {
@@ -27,7 +27,8 @@ extension Recording {
         size, theme: theme, title: title, description: description, body: SVG.withFont(body))
   }
 
-  /// The element that shows and hides its parent.
+  /// Returns an SVG `animate` element that shows and hides its parent element at the scheduled
+  /// times.
   private func animation(_ schedule: [(start: Int, isShown: Bool)]) -> String {
     let switches: [(start: Int, isShown: Bool)] = schedule.indices
       .filter { $0 == 0 || schedule[$0].isShown != schedule[$0 - 1].isShown }.map { schedule[$0] }

@@ -2,7 +2,8 @@ internal import Cells
 internal import Language
 
 extension Recording {
-  /// The recording in asciicast v2: a header, then one JSON line for each output and marker.
+  /// The recording in the asciicast v2 format: a header, then one JSON line for each screen update
+  /// and each chapter marker.
   package var asciicast: String {
     let header: [(String, JSON)] = [
       ("version", .number(2)), ("width", .number(size.columns)), ("height", .number(size.rows)),
@@ -17,8 +18,8 @@ extension Recording {
     add(0, "o", "\u{1b}[?25l\u{1b}[2J")
     for frame in frames {
       add(frame.start, "o", frame.changedRows.map { output(of: $0.cells, row: $0.y) }.joined())
-      // The marker follows the output, so that a player that pauses at the marker shows the marked
-      // screen.
+      // Write the chapter marker after the frame, so that a player that pauses at the marker has
+      // already drawn that frame.
       if let marker = frame.marker { add(frame.start, "m", marker) }
     }
     add(milliseconds, "o", "\u{1b}[0m\u{1b}[\(size.rows);1H\u{1b}[?25h")

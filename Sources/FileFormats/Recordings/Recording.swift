@@ -22,7 +22,9 @@ package struct Recording: Sendable {
     (self.title, self.size, self.theme) = (title, size, theme)
   }
 
-  /// Adds a screen of the recording's size; a player can jump to one that has a marker.
+  /// Appends a frame that shows `screen`, which must have the recording's size, for the given time.
+  ///
+  /// `marker` labels the frame as a point that a player can jump to.
   package mutating func append(_ screen: CellBuffer, milliseconds: Int, marker: String? = nil) {
     let changed: [Int] = (0..<size.rows).filter { lastScreen?.row($0) != screen.row($0) }
     frames.append(

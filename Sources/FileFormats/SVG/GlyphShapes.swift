@@ -1,6 +1,6 @@
 internal import Cells
 
-/// A box-drawing character: a piece of a frame, a rule or a tree.
+/// A Unicode box-drawing character, such as `┌` or `─`, described by the lines that it consists of.
 struct BoxDrawingGlyph {
   /// The directions in which lines extend from the centre of the cell.
   struct Arms: OptionSet {
@@ -12,11 +12,11 @@ struct BoxDrawingGlyph {
   }
 
   let arms: Arms
-  /// The line thickness in drawing units; it is even, so that half of it is an integer.
+  /// The line thickness in SVG units; it is even, so that half of it is an integer.
   let weight: Int
   var isDashed = false
 
-  /// The thin box-drawing characters, in the same order as `heavy` and the static `arms` table.
+  /// The thin box-drawing characters, in the same order as `heavyGlyphs` and `armsByGlyphIndex`.
   private static let light = Array("─│┌┐└┘├┤┬┴┼╵╷╴╶".unicodeScalars)
   private static let heavy = Array("━┃┏┓┗┛┣┫┳┻╋╹╻╸╺".unicodeScalars)
   private static let arms: [Arms] = [
@@ -61,7 +61,8 @@ enum GlyphShapes {
     case "□": rectangle(left + 2, y - 7, 14, 14) + "M\(left + 4) \(y - 5)v10h10v-10z"
     case "◆": "M\(x) \(y - 9)l8 9l-8 9l-8 -9z"
     case "◇": "M\(x) \(y - 9)l8 9l-8 9l-8 -9zM\(x) \(y - 6)l-5 6l5 6l5 -6z"
-    // The heads of arrows reach the edge of their cell, where their line ends.
+    // An arrowhead spans the full width of its cell, so that it touches the line in the adjacent
+    // cell.
     case "►", "▶", "▸": "M\(left) \(y - 7)l\(width) 7l-\(width) 7z"
     case "◄", "◀", "◂": "M\(left + width) \(y - 7)l-\(width) 7l\(width) 7z"
     case "▲": "M\(x) \(y - 8)l8 16h-16z"

@@ -59,9 +59,10 @@ package enum SVG {
     "'DejaVu Sans Mono',Menlo,'SF Mono','Cascadia Mono',Consolas,'Liberation Mono',monospace"
 }
 
-/// The dimensions of a cell in drawing units, two of which make a pixel.
+/// The dimensions of a terminal cell in SVG units, where two units make one pixel.
 ///
-/// All are integers, as is the centre of a cell, so nothing is ever rounded.
+/// The dimensions and the coordinates of a cell's centre are all integers, so nothing needs
+/// rounding.
 enum CellMetrics {
   static let width = 18
   static let height = 36

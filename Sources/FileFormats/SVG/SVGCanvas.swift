@@ -1,10 +1,11 @@
 internal import Cells
 
-/// Groups the cells of a picture into background rectangles and layers of one style each.
+/// Converts a grid of terminal cells into SVG background rectangles and foreground layers, with one
+/// layer for each text style.
 struct SVGCanvas {
   private let buffer: CellBuffer
   private let theme: Theme
-  /// The background colour of most of the picture.
+  /// The theme's default background colour, which fills the whole image.
   private let pageColour: String
   /// The SVG rectangles for cells whose background differs from `pageColour`.
   private(set) var backgrounds: [String] = []

@@ -1,6 +1,6 @@
 internal import Cells
 
-/// Everything that is drawn in one colour and one weight.
+/// The text, lines and shapes of an SVG image that share one colour and one font weight.
 struct SVGLayer {
   let colour: String
   let isBold: Bool
@@ -35,8 +35,7 @@ struct SVGLayer {
   private struct Stroke {
     let isHorizontal: Bool
     let weight: Int
-    /// The y coordinate of a horizontal stroke or the x coordinate of a vertical one, in drawing
-    /// units.
+    /// The y coordinate of a horizontal stroke or the x coordinate of a vertical one, in SVG units.
     let line: Int
     var start: Int
     var end: Int
@@ -127,8 +126,8 @@ struct SVGLayer {
     lines += words.map { word in
       let width =
         word.columns > 1 ? " textLength=\"\(word.columns * CellMetrics.width)\"" : ""
-      // A wide character is square, so narrower than two columns. Add spacing, because some viewers
-      // ignore `textLength`.
+      // A double-width character is drawn narrower than its two columns. Fill the difference with
+      // letter spacing, because some viewers ignore `textLength`.
       let spacing =
         word.kind == .wide
         ? " letter-spacing=\"\(2 * CellMetrics.width - CellMetrics.fontSize)\"" : ""

@@ -3,7 +3,8 @@ internal import PBFT
 extension CrashTolerantMessage {
   /// The message's trace fields: its view or ballot, and its content.
   ///
-  /// Logs are written in full, so that the trace alone shows which log was chosen and why.
+  /// Replica logs are written in full, so that the trace alone shows which log a new leader adopted
+  /// and why.
   var fields: [(String, JSON)] { [("view", .view(view))] + content.fields }
 }
 

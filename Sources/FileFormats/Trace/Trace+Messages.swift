@@ -27,7 +27,10 @@ extension Message {
     return commonFields + macFields() + typeSpecificFields
   }
 
-  /// v, n and d of a PRE-PREPARE, PREPARE or COMMIT, and n and d of a CHECKPOINT.
+  /// The trace fields for the view, sequence number and digest of a PRE-PREPARE, PREPARE, COMMIT or
+  /// CHECKPOINT.
+  ///
+  /// A CHECKPOINT has no view.
   private var voteFields: [(String, JSON)] {
     (view.map { [("view", .view($0))] } ?? [])
       + [("sequence", sequence.map { .number($0.number) } ?? .null), ("digest", .digest(digest))]
@@ -91,7 +94,8 @@ extension Request {
 }
 
 extension Batch {
-  /// Everything that the batch's digest covers.
+  /// The trace fields for everything that the batch's digest covers: its requests and any clock
+  /// reading.
   fileprivate var fields: [(String, JSON)] {
     [("requests", .array(requests.map { .object($0.fields) }))]
       + (clock.map { [("clock", .number($0))] } ?? [])
@@ -100,7 +104,7 @@ extension Batch {
 
 extension Membership {
   /// The trace fields: the epoch, the last sequence number of the previous epoch, and the members
-  /// in primary order.
+  /// in the order in which they become primary.
   var fields: [(String, JSON)] {
     [
       ("epoch", .number(epoch)), ("since", .number(since.number)),
@@ -119,7 +123,10 @@ extension EpochProof {
 }
 
 extension ViewChange {
-  /// The trace fields h, C and P; with MACs, the sender's claims and the digest that
+  /// The VIEW-CHANGE's trace fields: its stable checkpoint, checkpoint proof (C) and prepared
+  /// certificates (P).
+  ///
+  /// With MACs, the fields are instead the sender's unproven claims and the digest that
   /// VIEW-CHANGE-ACKs refer to.
   fileprivate var fields: [(String, JSON)] {
     if let claims {
@@ -206,8 +213,8 @@ extension RuleResult {
     let numbers = values.all.map { name, number -> (String, JSON) in
       switch name {
       case .held, .offered: (String(describing: name), .string(Self.hexadecimal(number)))
-      // The trace uses the key `held` for a stored timestamp or view, as it does for a stored
-      // digest.
+      // The trace uses the one key `held` for any value that the replica already had, whether a
+      // digest, a timestamp or a view.
       case .heldTimestamp, .heldView: ("held", .number(number))
       case .client: (String(describing: name), .number(ClientID(number).index))
       case .view, .ownView: (String(describing: name), .view(View(number)))
@@ -227,9 +234,10 @@ extension RuleResult {
 }
 
 extension Selection {
-  /// The trace fields: min-s, max-s and each entry of O with its justification.
+  /// The trace fields of the computed NEW-VIEW contents: min-s, max-s and each entry of O with its
+  /// justification.
   ///
-  /// If the NEW-VIEW contained a different O, that set is added under the key `believed`.
+  /// If the received NEW-VIEW contained a different O, that set is added under the key `believed`.
   var fields: [(String, JSON)] {
     let receivedProposals = unverifiedPrePrepares.map { proposals in
       JSON.array(

@@ -1,7 +1,8 @@
 internal import PBFT
 internal import Simulation
 
-/// Encodes the observations that replicas and clients report as trace lines.
+/// Conversion of the events that replicas and clients report, such as phase changes and executions,
+/// into trace lines.
 extension Trace {
   /// Returns the kind and the fields of the trace line for an observation.
   static func content(
@@ -55,8 +56,8 @@ extension Trace {
     }
   }
 
-  /// Returns the fields for a sequence number and a digest, which is that of a batch or of the
-  /// state after it.
+  /// Returns the trace fields for a sequence number and a digest, which may be a batch digest or a
+  /// state digest.
   private static func sequenceFields(_ n: SequenceNumber, _ digest: Digest) -> [(String, JSON)] {
     [("sequence", .number(n.number)), ("digest", .digest(digest))]
   }

@@ -1,9 +1,13 @@
 internal import PBFT
 
-// The fields that MACs and the optimisations of section 5 add; each is absent while its setting is off.
+// The extra trace fields for MACs and the optimisations of section 5 of the paper. A field is
+// omitted if its feature is turned off.
 
 extension Message {
-  /// The key number of each receiver's MAC, and the receivers at which it is invalid; empty if the message is signed.
+  /// Returns the trace fields for the message's MACs, or none if the message is signed.
+  ///
+  /// The fields give the key number used for each receiver, and list the receivers whose MAC is
+  /// invalid.
   func macFields(
     named names: (all: String, invalid: String) = ("macs", "badMacs")
   ) -> [(String, JSON)] {
@@ -50,7 +54,7 @@ extension Claims {
 }
 
 extension TentativeExecution {
-  /// The batch, and each of its requests with its result.
+  /// The trace fields of the tentatively executed batch, including each request and its result.
   var fields: [(String, JSON)] {
     let requests: [JSON] = outcomes.map { outcome in
       .object(

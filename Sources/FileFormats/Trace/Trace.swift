@@ -2,11 +2,14 @@ internal import Language
 internal import PBFT
 package import Simulation
 
-/// Writes trace events as JSON Lines, with enough detail to check every claim from the trace alone.
+/// Writes a run's events as JSON Lines, in enough detail that its results can be verified from the
+/// trace alone.
 ///
 /// The format is described in the article *The trace*.
 package enum Trace {
-  /// The version of the format: readers ignore fields and kinds that they do not know.
+  /// The version of the trace format.
+  ///
+  /// Programs that read traces ignore unknown fields and event kinds.
   package static let version = 1
 
   /// Returns the first line of a trace, which records the format version and the configuration.
@@ -71,7 +74,8 @@ package enum Trace {
     return JSON.object(fields + optimisations(settings)).text
   }
 
-  /// The header's fields for MACs and the optimisations of section 5; none at their defaults.
+  /// Returns the header fields for MACs and the optimisations of section 5, omitting those that are
+  /// turned off.
   private static func optimisations(_ settings: Settings) -> [(String, JSON)] {
     var fields: [(String, JSON)] = []
     if settings.usesMACs {

@@ -1,15 +1,16 @@
-/// The arrow of one message; its dash pattern and end mark show the outcome without relying on
-/// colour.
+/// The arrow that represents one message in an exported diagram.
+///
+/// Its dash pattern and symbol show what happened to the message, without relying on colour.
 struct ArrowShape {
   let start: Point
   let end: Point
   let ending: ArrowEnding
-  /// The index of the arrow's request among the conflicting requests of its diagram; 0 for the
-  /// first or only one.
+  /// Which of several conflicting requests the message is about, which selects the dash pattern; 0
+  /// for the first or only request.
   var conflictIndex: Int = 0
   /// Whether the message was altered in transit.
   var isAltered: Bool = false
-  /// How far a message in flight has come, from 0 to 1.
+  /// The fraction of the way to its recipient that a message in flight has travelled, from 0 to 1.
   var progress: Double = 1
 
   private static let conflictDashPatterns: [String] = ["7 3", "9 3 2 3", "4 4"]
@@ -24,7 +25,8 @@ struct ArrowShape {
     let dashes: String? =
       conflictIndex == 0
       ? nil : Self.conflictDashPatterns[(conflictIndex - 1) % Self.conflictDashPatterns.count]
-    // Place the mark some way before the arrowhead, because several arrows end at the same point.
+    // Draw the symbol for a lost, held or rejected message short of the arrowhead, because several
+    // arrows end at the same point.
     let mark: Point = start.moved(
       towards: end, by: max(min(1 - 24 / length, 0.74), 1 - 48 / max(abs(end.y - start.y), 1)))
     switch ending {
@@ -53,7 +55,9 @@ struct ArrowShape {
       1)
   }
 
-  /// The line with its head, which is hollow for a conflicting request.
+  /// Returns the SVG for the arrow's line and head.
+  ///
+  /// The head is hollow if the message's request conflicts with the first request.
   private func arrow(_ dashes: String?, _ writer: SVGWriter) -> String {
     let tip: Point = start.moved(towards: end, by: 1 - 2 / length)
     let base: Point = start.moved(towards: end, by: 1 - 10 / length)

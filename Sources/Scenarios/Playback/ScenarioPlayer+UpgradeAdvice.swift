@@ -6,9 +6,9 @@ extension ScenarioPlayer {
   /// Suggests edits for a scenario that failed only because it relies on the behaviour of an
   /// earlier release.
   ///
-  /// Release 0.1 had different timers and did not resend messages when a link recovered (the
-  /// `reconnect` rule). It also put clients that a `partition` command omitted into the first
-  /// group. An edit is suggested only if the scenario passes with it.
+  /// Release 0.1 had different timers, and its replicas sent no STATUS message when a link
+  /// recovered (the `reconnect` rule). It also put clients that a `partition` command omitted into
+  /// the first group. An edit is suggested only if the scenario passes with it.
   package func upgradeAdvice() -> [String] {
     guard scenario.session == nil else { return [] }
     let original: Edit = Edit(scenario: scenario)

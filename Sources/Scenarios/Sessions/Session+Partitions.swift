@@ -6,7 +6,8 @@ internal import Simulation
 /// For compatibility with the earliest sessions, a client that a saved partition omits belongs to
 /// the first group. A client that reaches all groups is therefore listed in each of them.
 extension Command {
-  /// The command as a session stores it, in a cluster with this many clients.
+  /// Returns the command in the form that a session file stores, for a cluster with `count`
+  /// clients.
   func encodedForSession(clients count: Int) -> Command {
     guard case .partition(let groups) = self else { return self }
     let unassignedClients = Self.clients(count).filter { client in
@@ -15,7 +16,8 @@ extension Command {
     return .partition(groups.map { $0 + unassignedClients })
   }
 
-  /// The command that this line of a session stands for.
+  /// Converts a command read from a session file back to its normal form, reversing
+  /// `encodedForSession(clients:)`.
   func decodedFromSession(clients count: Int) -> Command {
     guard case .partition(var groups) = self, groups.count > 1 else { return self }
     for client in Self.clients(count) {

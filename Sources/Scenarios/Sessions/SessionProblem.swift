@@ -37,7 +37,7 @@ package struct SessionProblem: Error, Sendable, CustomStringConvertible {
 }
 
 extension SessionProblem {
-  /// The problem at the line where a replay has stopped.
+  /// Creates the error for the line at which a replay failed.
   init(
     _ failure: SessionReplay.Failure, in replay: SessionReplay, _ session: Session, isPartial: Bool
   ) {

@@ -3,14 +3,15 @@ internal import PBFT
 internal import PromptLanguage
 package import Simulation
 
-/// Parses a scenario and its session, and replays the session.
+/// Parses a scenario and its saved session, and replays the session.
 ///
-/// ``read(_:limit:upTo:playedBy:)`` does it at once. A long one can be read piece by piece, and looked at meanwhile:
+/// ``read(_:limit:upTo:playedBy:)`` does all of this in one call. A long session can instead be
+/// loaded incrementally, so that the caller can show progress:
 ///
 /// ```swift
 /// var reader = SessionReader(text)
 /// while try !reader.proceed(for: 1_000) { show(reader.history) }
-/// open(reader.loaded)
+/// open(reader.loadedSession)
 /// ```
 package struct SessionReader: Sendable {
   /// A scenario together with the history rebuilt from its saved session.
@@ -31,8 +32,10 @@ package struct SessionReader: Sendable {
   package let lineCount: Int
   /// Whether parsing stopped before the end of the text.
   private var isCutShort: Bool = false
+  /// The maximum number of steps that the rebuilt history may hold.
   private let limit: Int
-  /// The custom protocol's node type that replays the session; nil for a built-in protocol.
+  /// The replica implementation to use if the session runs a custom protocol; nil for a built-in
+  /// protocol.
   private let nodeType: (any Node.Type)?
   /// The line number before which reading of the session stops.
   private let endLine: Int
@@ -74,7 +77,7 @@ package struct SessionReader: Sendable {
       ?? History(parser.scenario.configuration, limit: limit, playedBy: nodeType)
   }
 
-  /// The line that is being parsed or replayed.
+  /// The number of the line that is being parsed or replayed.
   package var position: Int {
     guard let replay = loader?.replay, replay.position > 0 else { return lines.number }
     return replay.line.number
@@ -125,7 +128,8 @@ package struct SessionReader: Sendable {
     throw problem
   }
 
-  /// Parses at most `count` lines and subtracts them; returns whether no more are to be parsed.
+  /// Parses at most `count` lines, deducts them from `count`, and returns whether parsing is
+  /// finished.
   ///
   /// - Throws: `SessionProblem` for a mistake in the scenario, since nothing can be loaded then.
   private mutating func parse(for count: inout Int) throws(SessionProblem) -> Bool {

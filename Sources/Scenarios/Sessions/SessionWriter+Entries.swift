@@ -18,7 +18,9 @@ extension SessionWriter {
 
   // MARK: Branches
 
-  /// Writes the deletion of branches; the reader deletes the descendants of each with it.
+  /// Writes a `forget` command for each deleted timeline branch.
+  ///
+  /// Descendants of a deleted branch need no command, because `forget` deletes them too.
   mutating func writeDeletedBranches(_ history: History) {
     let isSame = branches.indices.allSatisfy {
       history.branches.indices.contains($0) && history.branches[$0].id == branches[$0].id
@@ -35,7 +37,7 @@ extension SessionWriter {
     stops.removeAll { !kept.contains($0.cursor.branch) }
   }
 
-  /// Writes the new names of branches that were written earlier.
+  /// Writes a `name` command for each branch that has been renamed since it was last written.
   mutating func writeBranchNames(_ history: History) {
     var toRename = branches.indices.filter { branches[$0].name != history.branches[$0].name }
     while let first = toRename.first {
@@ -92,8 +94,8 @@ extension SessionWriter {
     cursor = Cursor(branch: branch.id, step: branch.end)
   }
 
-  /// Writes the first action of a new branch, which creates the branch at its fork, and then the
-  /// branch's name.
+  /// Writes the start of a new timeline branch: its first action, which creates the fork on replay,
+  /// and then its name.
   private mutating func open(_ index: Int, _ history: History) {
     let branch = history.branches[index]
     guard let parent = branch.parent.map({ history.branches[$0] }) else { return }
@@ -107,7 +109,7 @@ extension SessionWriter {
     cursor = Cursor(branch: branch.id, step: first)
   }
 
-  // MARK: Notes, stops, breakpoints and watch expressions
+  // MARK: Notes, lesson pauses, breakpoints and watch expressions
 
   mutating func writeNotes(of index: Int, _ history: History) {
     let (old, new) = (branches[index].notes, history.branches[index].notes)
@@ -137,7 +139,8 @@ extension SessionWriter {
     stops = new
   }
 
-  /// Writes the commands that update the written list of breakpoints or watch expressions to `new`.
+  /// Writes the commands that turn the previously written list of breakpoints or watch expressions
+  /// into `newItems`.
   mutating func writeListChanges<Item: Equatable>(
     _ list: WritableKeyPath<Self, [Item]>, now new: [Item], _ add: (Item) -> TimeCommand,
     _ remove: (Item?) -> TimeCommand
@@ -156,8 +159,8 @@ extension SessionWriter {
 extension RecordedAction {
   /// Returns the session line that replays this action.
   ///
-  /// A single event is written as the command `step`, because at a fork `step 1` would follow the
-  /// existing branch.
+  /// A single event is written as `step`, which can start a new timeline branch. `step 1` would
+  /// only move along the existing branch.
   fileprivate func text(in history: History) -> String {
     switch self {
     case .steps(1): Command.step.text

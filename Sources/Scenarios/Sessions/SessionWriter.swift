@@ -2,10 +2,9 @@ package import Language
 internal import PBFT
 package import Simulation
 
-/// The point in a history at which a scenario reached one of its stops, where it pauses for the
-/// user.
+/// The branch and step at which a lesson reached one of its pauses (stops).
 package struct ReachedStop: Hashable, Sendable {
-  /// The position of the stop in its scenario, counted from 1.
+  /// The number of this pause within the lesson, counted from 1.
   package let number: Int
   package let moment: Moment
 
@@ -20,8 +19,10 @@ package struct ReachedStop: Hashable, Sendable {
 /// A writer remembers what it has written, and each later call writes only what is new. The first
 /// call writes the whole session.
 package struct SessionWriter: Sendable {
-  /// The number of steps between `check` lines; each batch of written actions also ends with a
-  /// `check` line.
+  /// The maximum number of steps between two `check` lines, which hold the hashes that verify a
+  /// replay.
+  ///
+  /// Each batch of written actions also ends with a `check` line.
   package static let interval: Int = 1_024
 
   /// What has been written of a branch so far.
@@ -33,7 +34,7 @@ package struct SessionWriter: Sendable {
     var notes: [Note] = []
   }
 
-  /// A step on a branch, which is identified by its stable ID rather than its index.
+  /// A position in the timeline, given as a step and a branch's stable ID (not the branch's index).
   struct Cursor: Hashable, Sendable {
     let branch: Int
     let step: Int
@@ -61,7 +62,8 @@ package struct SessionWriter: Sendable {
   /// Creates a writer for a new session, with nothing written yet.
   package init() {}
 
-  /// A writer that appends to the file of a session, whose replay gave this history.
+  /// Creates a writer that appends to an existing session file; `history` is the result of
+  /// replaying that file.
   package init(
     continuing session: Session, _ history: History, reached: [ReachedStop] = [], program: String
   ) {
@@ -126,7 +128,8 @@ package struct SessionWriter: Sendable {
     Cursor(branch: history.branches[history.branch].id, step: history.step)
   }
 
-  /// Converts reached stops to `Stop` values, omitting any whose branch or step no longer exists.
+  /// Converts the lesson's reached pauses from branch indices to branch IDs, omitting any whose
+  /// branch or step has been deleted.
   private static func stops(_ reached: [ReachedStop], _ history: History) -> [Stop] {
     reached.compactMap { stop in
       let moment = stop.moment

@@ -4,7 +4,7 @@ internal import Scenarios
 internal import Simulation
 
 extension Exercise {
-  /// Carries out a submission in its own copy of the cluster, and gives it points.
+  /// Runs a student's submission in a fresh copy of the exercise's cluster, and returns its grade.
   package func grade(_ submission: Submission) -> Grade {
     switch submission.content {
     case .lines(let lines): return grade(lines, named: submission.name)
@@ -20,14 +20,16 @@ extension Exercise {
     return run.grade(named: name)
   }
 
-  /// The grade of an empty file, with the reason why nothing was carried out.
+  /// Returns the grade for a submission that cannot be run: it scores as an empty file would, and
+  /// records `problem` as the reason.
   func rejectionGrade(_ name: String, _ problem: Grade.Problem) -> Grade {
     var grade: Grade = grade([], named: name)
     grade.problem = problem
     return grade
   }
 
-  /// How closely a file resembles an answer to this exercise, whatever it would score.
+  /// Whether a file looks like an answer to this exercise, regardless of its score; the cases go
+  /// from least to most likely.
   package enum Resemblance: Comparable, Sendable {
     case unreadable
     /// A text that does not begin with a command, or a session of another exercise.
@@ -44,12 +46,13 @@ extension Exercise {
     }
   }
 
-  /// The goals that a submission reaches with only `run` and `step`, with their line numbers.
+  /// The goals, with their line numbers, that a student could reach just by letting time pass.
   ///
-  /// A `keep` line is listed only if the task has no `goal` line; otherwise it earns points only
-  /// when a `goal` is reached too.
+  /// A goal that must hold throughout (`keep`) is listed only if the task has no ordinary goal,
+  /// because otherwise it earns no points by itself.
   package var goalsReachedByWaiting: [(line: Int, goal: LessonLine.Goal)] {
-    // Between two events only the time changes, so it is enough to stop at each time that a goal names.
+    // Goals are checked after every event, and only the clock changes in between. So the only extra
+    // checks needed are at the instants in the goals' `time` conditions.
     let start: Instant = history.world.now
     let instants: [Instant] = assignment.goals.flatMap(\.condition.instants)
       .filter { $0 > start && $0 <= start + assignment.timeLimit }.sorted()
@@ -73,7 +76,7 @@ extension Exercise {
 }
 
 extension Condition {
-  /// The times that the condition names.
+  /// The instants that appear in the condition, such as 3 s in `time 3s`.
   fileprivate var instants: [Instant] {
     switch self {
     case .time(let instant): [instant]

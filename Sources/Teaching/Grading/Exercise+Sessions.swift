@@ -4,9 +4,11 @@ internal import Scenarios
 internal import Search
 internal import Simulation
 
-/// Saved sessions as submissions: the student's commands are replayed in the exercise's own setup.
+/// Grading of saved sessions, by replaying the student's commands from the original exercise's
+/// starting state.
 extension Exercise {
-  /// Whether a session was made with this exercise, or with another version of it.
+  /// Returns whether the session belongs to this exercise, even if it was saved with an older or
+  /// newer version of the exercise.
   func isScenario(of session: SubmittedSession) -> Bool {
     guard let task = session.scenario.exercise?.assignment else { return false }
     return (scenario.title != nil && session.scenario.title == scenario.title)
@@ -14,7 +16,10 @@ extension Exercise {
       || ExerciseIdentity(session.scenario) == ExerciseIdentity(scenario)
   }
 
-  /// Grades a session up to the step at which it was saved, or to where its branch solved the task.
+  /// Grades a session as it stood at the step where it was saved.
+  ///
+  /// If the student solved the task and then rewound before saving, the solved run is graded
+  /// instead.
   func grade(_ session: SubmittedSession, named name: String) -> Grade {
     guard isScenario(of: session) else {
       let kind: String = session.scenario.exercise == nil ? "scenario" : "exercise"
@@ -31,7 +36,7 @@ extension Exercise {
     run.wait()
     let undone: [SubmittedSession.Move] = session.moves.filter { $0.end > session.savedStep }
     if !run.attempt.isSolved, !undone.isEmpty {
-      // A student who has solved the task may go back to look at it before saving.
+      // The student may have solved the task and then rewound to review it before saving.
       let fullRun: SubmissionRun = replay(session.moves, of: session)
       if fullRun.attempt.isSolved { run = fullRun }
     }
@@ -71,9 +76,11 @@ extension Exercise {
     return run
   }
 
-  /// Rewrites commands to select messages by description if the session used another seed.
+  /// Replaces message numbers such as `#31` with descriptions such as `COMMIT R1>R2`, if the
+  /// session was recorded with another random seed.
   ///
-  /// Key presses are recorded with message numbers, which depend on the seed.
+  /// Actions taken with keyboard shortcuts are saved with message numbers, and those numbers depend
+  /// on the seed.
   private func withMessageDescriptions(_ lines: [Submission.Line], recordedWith seed: UInt64)
     -> [Submission.Line]
   {

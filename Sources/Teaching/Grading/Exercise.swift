@@ -30,8 +30,8 @@ package struct Exercise: Sendable {
     setup.lines = Array(scenario.lines[..<line])
     setup.session = nil
     if let seed { setup.configuration.seed = seed }
-    // Use ideal signatures: they behave the same for a submission, and real ones would take nearly
-    // all of the time.
+    // Use simulated signatures: they give the same results, and real ones would take nearly all of
+    // the grading time.
     setup.configuration.scheme = .ideal
     var player = ScenarioPlayer(setup, limit: 10 * Self.maxSteps)
     try player.play()

@@ -1,6 +1,6 @@
 /// The points that a submission earned, with the reasons for each missed goal.
 package struct Grade: Hashable, Sendable {
-  /// The file that was graded.
+  /// The name of the file that was graded.
   package let name: String
   /// The student who handed in the file, if known.
   package var student: String?
@@ -15,8 +15,8 @@ package struct Grade: Hashable, Sendable {
     package let text: String
     package let points: Int
     package let isReached: Bool
-    /// The step at which the goal was reached or a `keep` condition was broken; nil if neither
-    /// happened.
+    /// The step at which the goal was reached or, for a goal that must hold throughout, violated;
+    /// nil if neither happened.
     package let step: Int?
     /// The reasons why the goal was missed, as the `why` command prints them, with each cause
     /// indented under its effect.

@@ -44,7 +44,8 @@ extension GradeReport {
   /// gradescope-autograders.readthedocs.io/en/latest/specs.
   func gradescope(_ grade: Grade) -> JSON {
     let problem = grade.problem.map { "line \($0.line): \($0.text)" } ?? ""
-    // Gradescope renders output as HTML unless told otherwise, and output quotes the submission.
+    // Request plain-text output. Gradescope renders HTML by default, and the output quotes the
+    // student's submission.
     let text: JSON = .string("text")
     return .object([
       ("score", .number(grade.points)), ("output", .string(problem)),
@@ -67,8 +68,8 @@ extension GradeReport {
     ])
   }
 
-  /// Returns a Classroom 50 result, in the schema classroom50/result/v1 of
-  /// foundation50/classroom50.
+  /// Returns a result for the Classroom 50 grading platform (foundation50/classroom50), in its
+  /// schema classroom50/result/v1.
   func classroom50(_ grade: Grade, _ context: Context) -> JSON {
     .object(
       [("schema", .string("classroom50/result/v1"))] + context.map { ($0.0, .string($0.1)) } + [
@@ -78,7 +79,7 @@ extension GradeReport {
           .array(
             grade.goals.map { goal in
               .object([
-                // The runner puts the name into a Markdown table.
+                // Classroom 50 shows the test name in a Markdown table, so escape it.
                 ("test-name", .string(goal.text.escapedForMarkdown)),
                 ("passed", .bool(goal.isReached)),
                 ("score", .number(goal.isReached ? goal.points : 0)),
@@ -96,7 +97,7 @@ extension GradeReport {
     if let problem = grade.problem, grade.commands == 0, grade.points == 0 {
       return .object([
         ("version", .number(3)), ("status", .string("error")),
-        // Exercism obeys terminal escape codes in messages.
+        // Escape control characters, because Exercism interprets terminal escape codes in messages.
         ("message", .string("line \(problem.line): \(problem.text)".escapingControls)),
         ("tests", .array([])),
       ])

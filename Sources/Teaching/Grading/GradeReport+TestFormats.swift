@@ -2,7 +2,7 @@ internal import FileFormats
 
 /// The reports in the standard test formats of CI servers.
 extension GradeReport {
-  /// JUnit XML, a suite for each submission.
+  /// The report as JUnit XML, with one test suite for each submission.
   var junit: String {
     let allGoals = grades.flatMap(\.goals)
     var lines = [

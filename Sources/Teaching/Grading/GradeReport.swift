@@ -20,8 +20,8 @@ package struct GradeReport: Sendable {
     package var isSingleSubmission: Bool { [.gradescope, .classroom50, .exercism].contains(self) }
   }
 
-  /// The key-value pairs that Classroom 50 supplies about a submission and expects back in the
-  /// result.
+  /// The key-value pairs that the Classroom 50 grading platform supplies about a submission and
+  /// expects back in the result.
   package typealias Context = [(String, String)]
 
   package func text(_ format: Format, context: Context = []) -> String {

@@ -5,15 +5,17 @@ package import Simulation
 
 /// What a student hands in: commands, one on each line, or a saved session of the exercise.
 package struct Submission: Sendable {
-  /// One line to carry out.
+  /// One line of the submission, with the action that it performs.
   struct Line: Sendable {
     let number: Int
     let action: Action
   }
 
   enum Action: Sendable {
-    /// Raw text, parsed only just before it runs, because `primary` means the primary at that
-    /// moment.
+    /// A line that has not been parsed yet.
+    ///
+    /// It is parsed just before it runs, because a word such as `primary` depends on the cluster's
+    /// state at that time.
     case typed(String)
     case command(Command)
     /// Advances the simulation by this many events, as in `step 12`.
@@ -43,7 +45,8 @@ package struct Submission: Sendable {
     } catch { self.init(name, unreadable: error.description) }
   }
 
-  /// Reads a text for an exercise whose cluster is `world`.
+  /// Parses a submitted text as a saved session or a list of commands; `world` is the exercise's
+  /// cluster.
   package init(_ name: String, parsing text: String, in world: World) {
     self.name = name
     do throws(LanguageError) {

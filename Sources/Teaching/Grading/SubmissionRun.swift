@@ -4,7 +4,7 @@ internal import PBFT
 internal import Scenarios
 internal import Simulation
 
-/// One submission being carried out, in its own copy of the exercise's cluster.
+/// Runs one student's submission in a separate copy of the exercise's cluster.
 struct SubmissionRun {
   private(set) var history: History
   private(set) var attempt: Attempt
@@ -12,7 +12,8 @@ struct SubmissionRun {
   private(set) var problem: Grade.Problem?
   /// Whether the lines come from a saved session.
   ///
-  /// A session recorded with another seed may step past the last event, which is not an error.
+  /// If so, running out of events is not an error, because the session may have been recorded with
+  /// another random seed.
   private let isRecorded: Bool
   private var stepsLeft: Int = Exercise.maxSteps
   private var commandsLeft: Int = Submission.maxCommands
@@ -23,7 +24,9 @@ struct SubmissionRun {
     self.isRecorded = isRecorded
   }
 
-  /// Carries out lines until one fails, or until a session has solved the task.
+  /// Runs the lines until one fails.
+  ///
+  /// A saved session also stops as soon as the task is solved.
   mutating func play(_ lines: [Submission.Line]) {
     for line in lines {
       if problem != nil || (isRecorded && attempt.isSolved && !attempt.commands.isEmpty) { return }
@@ -59,8 +62,7 @@ struct SubmissionRun {
       }
       let before: (History, Attempt) = (history, attempt)
       let failure: String? = proceed(ResumableOperation(command), command.text)
-      // Undo a command that exceeds a limit of the task, so that it has no effect, like a forbidden
-      // command.
+      // If the command exceeded one of the task's limits, undo it so that it has no effect.
       if attempt.breach != nil { (history, attempt) = before }
       return failure
     }
@@ -69,8 +71,8 @@ struct SubmissionRun {
   /// Returns an error if the command forges a sequence number so high that a view change would run
   /// out of memory.
   ///
-  /// A view change fills the gap below that number. Watermarks bound the gap, so the check applies
-  /// only where they may be missing.
+  /// A view change fills every gap below that number. Watermarks normally limit the gap, so the
+  /// check applies only if the protocol has no watermarks or they can be disabled.
   private func sequenceGapError(for command: Command) -> String? {
     guard let claimed = command.claimedSequence else { return nil }
     let world: World = history.world

@@ -49,8 +49,8 @@ extension LessonOutline {
     return (lines + ["</body></html>", ""]).joined(separator: "\n")
   }
 
-  /// Returns the bullet points for a stop: a question's answer or choices, or a task's goals, hints
-  /// and solution.
+  /// Returns the bullet points for one pause in the lesson: a question's answer or choices, or a
+  /// task's goals, hints and solution.
   private func details(_ stop: Stop) -> [String] {
     if let question = stop.question, let solution = stop.solution {
       return ["Answer: \(question.answer(solution))"] + solution.reasons

@@ -3,7 +3,7 @@ internal import PBFT
 internal import Search
 internal import Simulation
 
-/// Questions about sizes, views and costs.
+/// Quiz questions about cluster and quorum sizes, the primary of a view, and message counts.
 extension QuestionGenerator {
   /// Cluster sizes of the form n = 3f + 1 (§3).
   private static var optimalClusterSizes: [Int] { [4, 7, 10, 13] }

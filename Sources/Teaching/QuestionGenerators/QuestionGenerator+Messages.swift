@@ -6,8 +6,9 @@ internal import Simulation
 
 /// Questions about single messages, and about clients (§4.1, §4.2).
 extension QuestionGenerator {
-  /// Asks which rule rejects a forged message, found by delivering the message in a copy of the
-  /// simulation.
+  /// Asks which protocol rule rejects a forged message.
+  ///
+  /// The answer is found by delivering the message in a copy of the simulation.
   func rejectingRule(_ randomSource: inout RandomSource) -> QuestionDraft? {
     let active = correctReplicas.filter {
       $0.isActive && $0.transfer == nil && $0.startOfView == $0.low

@@ -98,8 +98,9 @@ extension QuestionGenerator {
     return draft
   }
 
-  /// Asks which in-flight message lets a replica execute, found by delivering each in a copy of the
-  /// simulation.
+  /// Asks which message in flight would let a replica execute its next request.
+  ///
+  /// The answer is found by delivering each message in a copy of the simulation.
   func executionTrigger(_ randomSource: inout RandomSource) -> QuestionDraft? {
     // With tentative execution a PREPARE, not a COMMIT, triggers the execution (§5.1).
     guard !settings.executesTentatively else { return nil }
@@ -121,7 +122,7 @@ extension QuestionGenerator {
     }
     guard !correctChoices.isEmpty else { return nil }
     let (envelope, replica) = randomSource.element(of: correctChoices)
-    // Keep only one of several messages that would appear as the same choice.
+    // If several messages have the same description, offer only one of them as a choice.
     var others: [Envelope] = []
     for (other, _) in wrongChoices
     where other.to == envelope.to && choiceText(other) != choiceText(envelope)
@@ -146,7 +147,9 @@ extension QuestionGenerator {
     return draft
   }
 
-  /// Whether the event rejects a message because of its MAC, which the question does not show.
+  /// Returns whether the event rejects a message because of its MAC.
+  ///
+  /// Such a message would be an unfair choice, because the question does not show MACs.
   private func isRejectionOfMAC(_ event: TraceEvent) -> Bool {
     guard case .receive(_, _, _, _, let result) = event.kind else { return false }
     return result.rejectsMAC

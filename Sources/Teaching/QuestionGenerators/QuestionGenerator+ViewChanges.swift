@@ -57,10 +57,12 @@ extension QuestionGenerator {
     sequences.isEmpty ? "nothing" : sequences.map(\.label).joined(separator: ", ")
   }
 
-  /// Asks what the set P of a replica's VIEW-CHANGE covers, found by firing its timer in a copy of
-  /// the simulation.
+  /// Asks which sequence numbers a replica would report as prepared (the set P) in its VIEW-CHANGE.
+  ///
+  /// The answer is found by firing the replica's timer in a copy of the simulation.
   func prepared(_ randomSource: inout RandomSource) -> QuestionDraft? {
-    // With MACs, P holds claims rather than certificates.
+    // The question is about certificates, but with MACs a VIEW-CHANGE only states what was
+    // prepared, without proof.
     guard !settings.usesMACs else { return nil }
     let candidates = correctReplicas.filter { replica in
       replica.isActive && world.slotsInUse(at: replica).contains { $0.prePrepare != nil }
@@ -103,8 +105,9 @@ extension QuestionGenerator {
     return draft
   }
 
-  /// Asks for the set O of a NEW-VIEW, computed by firing the timers of a quorum in a copy of the
-  /// simulation.
+  /// Asks which PRE-PREPAREs (the set O) a NEW-VIEW contains.
+  ///
+  /// The answer is found by making a quorum of replicas time out in a copy of the simulation.
   func proposals(_ randomSource: inout RandomSource) -> QuestionDraft? {
     // With MACs, O is computed by other rules, because one replica's claim to have prepared is not
     // enough.

@@ -5,7 +5,7 @@ internal import PBFT
 internal import Search
 internal import Simulation
 
-/// Generates quiz questions about one state of a cluster, and about what would follow from it.
+/// Generates quiz questions about a cluster's current state, and about what would happen next.
 struct QuestionGenerator {
   let world: World
   let formatter: EventFormatter

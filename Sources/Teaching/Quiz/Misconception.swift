@@ -1,6 +1,6 @@
 /// A common false belief about PBFT.
 ///
-/// A wrong quiz answer that stems from a misconception gets its `remark` as feedback.
+/// A student who picks a wrong quiz answer based on this belief is shown its `feedback`.
 package enum Misconception: String, Hashable, Sendable, CaseIterable {
   case primaryPrepares, onePrepareMore, phasesAddUp, preparedIsDecided, conflictChangesView
   case oneViewChangeIsEnough, newViewIsVotedOn, uncommittedIsDropped, executedTwice

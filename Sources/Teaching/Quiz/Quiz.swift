@@ -9,7 +9,7 @@ package struct Quiz: Sendable {
   private var randomSource: RandomSource
   /// The kinds of questions to generate.
   private let kinds: [QuizKind]
-  /// The most recently asked kinds, kept so that no kind repeats too soon.
+  /// The kinds of the most recent questions, kept so that no kind repeats too soon.
   private var recent: [QuizKind] = []
 
   package init(seed: UInt64, kinds: [QuizKind] = QuizKind.allCases) {
@@ -47,13 +47,14 @@ package struct Quiz: Sendable {
     return nil
   }
 
-  /// How many draws in a row must find nothing new before the questions count as exhausted.
+  /// The number of consecutive attempts that must fail to produce a new question before generation
+  /// gives up.
   package static let maxConsecutiveMisses: Int = 200
 
   /// Returns up to `count` distinct questions, each about a randomly chosen step of the history.
   ///
-  /// The search ends early only after `count` + 20 failed draws, of which the last `patience` were
-  /// consecutive.
+  /// An attempt fails if it produces no new question. Generation gives up once `count` + 20
+  /// attempts have failed in total and `patience` attempts have failed in a row.
   package mutating func items(
     _ count: Int, about history: History, patience: Int = Quiz.maxConsecutiveMisses
   ) -> [QuizItem] {

@@ -16,7 +16,9 @@ package struct QuizItem: Hashable, Sendable {
   package var answer: String { question.choices[correctIndex] }
 }
 
-/// What a quiz question is about; which properties are set depends on its kind.
+/// The replicas, messages and numbers that a quiz question refers to.
+///
+/// Each kind of question sets only some of the properties.
 package struct QuizSubject: Hashable, Sendable {
   package var replica: ReplicaID?
   package var sequence: SequenceNumber?
@@ -38,8 +40,9 @@ struct QuestionDraft {
   var premise = ""
   var text = ""
   var correctAnswer = ""
-  /// The wrong answers with their feedback; any that equals the correct answer is dropped by
-  /// `item`.
+  /// The wrong answers with their feedback.
+  ///
+  /// An entry that happens to equal the correct answer is dropped when the question is built.
   var wrongAnswers: [(text: String, remark: String)] = []
   var reasons: [String] = []
 

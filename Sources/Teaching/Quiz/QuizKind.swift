@@ -15,7 +15,9 @@ package enum QuizKind: String, Hashable, Sendable, CaseIterable {
   case prepared = "p-set"
   case proposals = "o-set"
   case newView = "new-view"
+  /// Asks whether a replica joins a view change.
   case joins
+  /// Asks what happens when some replicas crash.
   case losing
 
   /// The name of the kind, as typed after `--kind`.

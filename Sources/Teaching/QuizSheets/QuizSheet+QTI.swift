@@ -1,7 +1,8 @@
 internal import FileFormats
 internal import Scenarios
 
-/// IMS QTI 2.1: an item for each question, a test that lists them, and the manifest of the package.
+/// Export in the IMS QTI 2.1 quiz format, which consists of one file for each question, a file that
+/// lists them, and a manifest.
 extension QuizSheet {
   var qti: [File] {
     let items = items.enumerated().map { number, item in
@@ -41,10 +42,12 @@ extension QuizSheet {
     return lines.joined(separator: "\n")
   }
 
-  /// Scores the right choice, and shows the feedback on a wrong one and then the explanation.
+  /// Returns the XML that scores a response, shows the feedback for a wrong choice, and then shows
+  /// the explanation.
   ///
-  /// Canvas finds a choice's feedback only through a condition that names the choice and adds to
-  /// `FEEDBACK`, and the explanation by the identifier `general`.
+  /// The structure is dictated by the Canvas learning platform. Canvas finds a choice's feedback
+  /// only through a condition that names the choice and adds to `FEEDBACK`. It finds the
+  /// explanation by the identifier `general`.
   private static func responseProcessing(_ item: QuizItem) -> [String] {
     func show(_ identifier: String) -> String {
       "<setOutcomeValue identifier=\"FEEDBACK\"><multiple><variable identifier=\"FEEDBACK\"/>"
@@ -92,7 +95,7 @@ extension QuizSheet {
     var lines: [String] = [
       Self.xmlDeclaration,
       "<manifest xmlns=\"http://www.imsglobal.org/xsd/imscp_v1p1\" identifier=\"pbftscope-manifest\">",
-      // Without this, Canvas takes the package for QTI 1.2.
+      // Without this metadata, the Canvas learning platform mistakes the package for QTI 1.2.
       "  <metadata><schema>QTIv2.1 Package</schema><schemaversion>1.0.0</schemaversion></metadata>",
       "  <organizations/>", "  <resources>",
       "    <resource identifier=\"test\" type=\"imsqti_test_xmlv2p1\" href=\"test.xml\">",

@@ -4,8 +4,8 @@ internal import Scenarios
 /// Quiz questions with their answer key, for printing or for the question banks of learning
 /// platforms.
 package struct QuizSheet: Sendable {
-  /// The title, which names the subject and the seed, so that the same sheet can be generated
-  /// again.
+  /// The sheet's title, which records the source of the questions and the random seed so that the
+  /// sheet can be generated again.
   package let title: String
   package let items: [QuizItem]
   /// Whether a printable sheet ends with an answer key; question banks always include the answers.
@@ -30,7 +30,7 @@ package struct QuizSheet: Sendable {
     package let text: String
   }
 
-  /// The sheet in a format: one file, or for QTI several.
+  /// Returns the sheet's files in the given format; only QTI has more than one.
   package func files(_ format: Format) -> [File] {
     switch format {
     case .gift: [File(name: "questions.gift", text: gift)]
@@ -41,7 +41,7 @@ package struct QuizSheet: Sendable {
     }
   }
 
-  /// The files of a format as a zip file.
+  /// Returns the bytes of a zip archive that contains the sheet's files in the given format.
   package func archive(_ format: Format) -> [UInt8] {
     var archive: ZipArchive = ZipArchive()
     for file in files(format) { archive.add(file.name, contents: Array(file.text.utf8)) }

@@ -1,11 +1,12 @@
 internal import Language
 internal import Simulation
 
-/// Fits saved commands to an engine that behaves differently, so that no branch or note is lost.
+/// Adapts a saved session to a simulation engine that has changed since the session was saved, so
+/// that no branch or note is lost.
 ///
-/// Every saved step becomes at least one replayed step. A command that no longer applies, or an event
-/// that no longer happens, becomes an empty step. Events that now happen during a saved wait are
-/// extra steps, and later step numbers shift by their count.
+/// Every saved step becomes at least one replayed step. If a saved command is rejected, or a saved
+/// event does not happen, the replay records an empty step. If events happen during a wait that had
+/// none in the saved run, they add steps, and later step numbers shift accordingly.
 struct ReplayAdapter: Sendable {
   private(set) var skipped: [ReplayReport.SkippedCommand] = []
   /// The ranges of replayed steps that the saved run did not have, in order, keyed by branch id.
@@ -30,8 +31,8 @@ struct ReplayAdapter: Sendable {
     guard case .run = command, history.endOfIdleRun(command) == nil else {
       return ResumableOperation(again: command)
     }
-    // This `run` started a branch in the saved session, but here it would only follow the parent
-    // branch. Do nothing, so that `finish` reports it as skipped.
+    // In the saved session this `run` created a new timeline branch, but in this replay it would
+    // only repeat the existing branch. Do nothing, so that it is reported as skipped.
     if history.step < history.end { return ResumableOperation(.forward(0)) }
     return ResumableOperation(command, ignoring: history.breakpoints)
   }
@@ -50,7 +51,9 @@ struct ReplayAdapter: Sendable {
     stepsBefore = history.stepCount
   }
 
-  /// Records any extra steps that a command took in the replay, and throws if it took none.
+  /// Completes a replayed command, recording any steps that it added beyond the expected one.
+  ///
+  /// Throws if the command added no step at all.
   mutating func finish(_ line: Session.Line, in history: inout History) throws(CommandError) {
     guard case .command = line.entry else { return }
     let added: Int = history.stepCount - stepsBefore
@@ -64,7 +67,9 @@ struct ReplayAdapter: Sendable {
     }
   }
 
-  /// Skips a rejected line, or throws its error if a change in the engine cannot explain it.
+  /// Skips a line that the simulation rejected.
+  ///
+  /// Throws the rejection instead if a change in the engine cannot have caused it.
   mutating func recover(
     from rejection: CommandError, _ line: Session.Line, in history: inout History
   ) throws(CommandError) {

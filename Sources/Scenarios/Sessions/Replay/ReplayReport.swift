@@ -8,8 +8,10 @@ package struct ReplayReport: Sendable {
   package struct Difference: Sendable {
     let branchID: Int
     package internal(set) var branch: String
-    /// The first differing step or, in session format 1, the steps between two `state` lines that
-    /// contain it.
+    /// The range of steps that contains the first difference.
+    ///
+    /// The range is a single step, except in version 1 of the session format, which has hashes only
+    /// for some steps.
     package let steps: ClosedRange<Int>
 
     var text: String {
@@ -20,7 +22,7 @@ package struct ReplayReport: Sendable {
     }
   }
 
-  /// A saved command that no longer applies.
+  /// A saved command that the replay had to skip, because the simulation rejected it.
   package struct SkippedCommand: Sendable {
     package let line: Session.Line
     let reason: String
@@ -36,9 +38,10 @@ package struct ReplayReport: Sendable {
 
   package init() {}
 
-  /// The report of a finished replay.
+  /// Creates the report of a finished replay.
   ///
-  /// A file that was read in part is not expected to end with a checksum.
+  /// Set `isPartial` if only part of the file was read, so that a missing final checksum is not
+  /// reported.
   init(_ replay: SessionReplay, of session: Session, isPartial: Bool) {
     skipped = replay.adapter.skipped
     differences = replay.verifier.differences.map { difference in
@@ -48,7 +51,7 @@ package struct ReplayReport: Sendable {
       return renamed
     }
     lines = differences.map(\.text)
-    // The warning about the last line also explains a missing checksum.
+    // A truncated last line has its own warning, so do not also report the missing final checksum.
     let isPartial: Bool = isPartial || session.ignoredLine != nil
     if !matches {
       lines.append(session.causeOfDifference(isPartial: isPartial))
@@ -68,8 +71,10 @@ package struct ReplayReport: Sendable {
 }
 
 extension Session {
-  /// Describes the edit or truncation that the checksums reveal; nil for an intact file or format
-  /// 1, which has no checksums.
+  /// Describes the edit or truncation that the file's checksums reveal.
+  ///
+  /// Returns nil if the file is intact, or uses version 1 of the session format, which has no
+  /// checksums.
   func damage(isPartial: Bool) -> String? {
     if let lines = checksum.mismatch {
       return "the file was edited or damaged in lines \(lines.lowerBound) to \(lines.upperBound)"

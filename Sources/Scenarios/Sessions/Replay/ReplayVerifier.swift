@@ -1,11 +1,13 @@
 internal import Language
 internal import Simulation
 
-/// Compares a replay with the `check` and `state` lines of its session.
+/// Compares a replay with the hashes that the saved session recorded in its `check` and `state`
+/// lines.
 struct ReplayVerifier: Sendable {
-  /// The first difference on each branch that does not inherit one from its parent.
+  /// The first difference from the saved run on each timeline branch, omitting branches that fork
+  /// after a known difference.
   private(set) var differences: [ReplayReport.Difference] = []
-  /// The last line that matched.
+  /// The last session line whose hash matched the replay.
   private(set) var lastMatch: Session.Line?
   /// Whether a `state` line had a hash that only release 0.1 computed.
   private(set) var sawFirstRelease: Bool = false
@@ -14,7 +16,8 @@ struct ReplayVerifier: Sendable {
   /// The index in `differences` of each branch's difference, keyed by branch id.
   private var differenceIndices: [Int: Int] = [:]
 
-  /// Where the present branch first differs from the saved run; nil if the line matches.
+  /// Compares the replay with the hash in `line`, and returns the current branch's first
+  /// difference; nil if the hash matches.
   mutating func compare(
     _ line: Session.Line, with history: History, _ map: StepMap
   ) -> ReplayReport.Difference? {

@@ -2,11 +2,12 @@ internal import Language
 internal import PBFT
 internal import Simulation
 
-/// Replays a session in several passes, and stops at the first that reaches the end.
+/// Loads a saved session by trying these ways of replaying it, until one succeeds.
 ///
-/// 1. Exactly as written.
-/// 2. With the rules of each earlier release that may have written it. Only the hashes tell them apart.
-/// 3. Tolerating differences, if a changed engine can explain them.
+/// 1. Replay it exactly as written.
+/// 2. Emulate each earlier release that may have written it; only the saved hashes reveal which
+///    release did.
+/// 3. Tolerate differences from the saved run, if a changed engine can explain them.
 struct SessionLoader: Sendable {
   /// A replay pass that failed, with its verification results up to the failure.
   private struct FailedPass {
@@ -15,7 +16,8 @@ struct SessionLoader: Sendable {
     let problem: SessionProblem
     let failure: SessionReplay.Failure
 
-    /// Whether every command applied and the step count was right.
+    /// Whether the only failure was a hash mismatch: every command was accepted and the step count
+    /// was right.
     var failedOnHashOnly: Bool { if case .differs = failure { true } else { false } }
   }
 
@@ -27,7 +29,7 @@ struct SessionLoader: Sendable {
   private let isPartial: Bool
   private let node: (any Node.Type)?
   private(set) var replay: SessionReplay
-  /// The pass that came closest to the saved run.
+  /// The failed replay attempt that came closest to reproducing the saved run.
   @CopyOnWrite private var best: FailedPass?
 
   /// Creates a loader; nil if the scenario has no saved session.
@@ -42,7 +44,7 @@ struct SessionLoader: Sendable {
   /// Returns the replay plan that best reproduces a scenario's saved session.
   static func plan(for scenario: Scenario, limit: Int) -> SessionReplay.Plan {
     var scenario: Scenario = scenario
-    // Use simulated signatures: real ones produce the same events and take most of the time.
+    // Use simulated signatures, which produce the same events as real ones and are much faster.
     scenario.configuration.scheme = .ideal
     var loader: SessionLoader? = SessionLoader(scenario, limit: limit)
     var steps: Int = .max
@@ -52,7 +54,9 @@ struct SessionLoader: Sendable {
 
   var report: ReplayReport { ReplayReport(replay, of: session, isPartial: isPartial) }
 
-  /// Replays at most `steps` steps and subtracts them; returns whether the session is loaded.
+  /// Continues the replay for at most `remainingSteps` steps, and deducts the steps used.
+  ///
+  /// Returns whether the whole session has been loaded.
   mutating func proceed(for steps: inout Int) throws(SessionProblem) -> Bool {
     while !replay.isFinished {
       guard steps > 0 else { return false }
@@ -93,35 +97,38 @@ struct SessionLoader: Sendable {
     )
   }
 
-  /// Returns whether a failed pass with an earlier release's rules fits the file better than the
-  /// best failed pass so far.
+  /// Returns whether `legacyPass`, which emulated an earlier release, reproduces the saved run
+  /// better than `bestPass`.
   private func fitsBetter(earlier old: FailedPass, than current: FailedPass) -> Bool {
     if old.problem.line != current.problem.line { return old.problem.line > current.problem.line }
-    // Unlike format 1, format 2 says which engine wrote it.
+    // Release 0.3 recorded its engine revision in the file, so the heading shows whether that
+    // release wrote it.
     if old.plan.release == .third { return session.heading.engine == Self.thirdReleaseEngine }
     if old.plan.release == .second {
-      // Only release 0.2 wrote format 1 sessions with spare replicas.
+      // Of the releases that wrote version 1 of the session format, only 0.2 supported standby
+      // replicas (`spare`).
       return scenario.configuration.settings.spare > 0
         || (old.failedOnHashOnly && !current.failedOnHashOnly)
     }
     if old.verifier.sawFirstRelease { return true }
     if old.failedOnHashOnly != current.failedOnHashOnly { return old.failedOnHashOnly }
-    // The file does not distinguish the releases. Release 0.1 is the likelier source of a mismatch,
-    // since it hashed invariants that were corrected later, so assume it if `reconnect` can matter.
+    // Nothing in the file shows which release wrote it. Release 0.1 is the likelier cause of a
+    // mismatch, because its hashes covered invariants that were corrected later. So assume 0.1 if
+    // the session restores a link, which that release handled differently.
     return restoresLinks
   }
 
-  /// Returns whether a `check` or `state` line covers this line.
+  /// Returns whether the session has a saved hash (`check` or `state`) at or after this line.
   ///
-  /// An unchecked line was written by hand, so an engine change cannot explain its error.
+  /// If it has none, the line was added by hand, so a changed engine cannot explain an error in it.
   private func isChecked(_ line: Int) -> Bool {
     session.lines.contains { $0.number >= line && $0.entry.checkedStep != nil }
   }
 
   /// Returns whether the line sets a breakpoint.
   ///
-  /// Breakpoints are saved after the last check, and earlier releases accepted some that can never
-  /// hold.
+  /// Such a line may come from an earlier release even though no hash follows it: breakpoints are
+  /// saved after the last hash, and earlier releases accepted conditions that can never be true.
   private func setsBreakpoint(_ line: Int) -> Bool {
     session.lines.contains {
       if case .time(.breakAt) = $0.entry { $0.number == line } else { false }
@@ -139,7 +146,7 @@ struct SessionLoader: Sendable {
           && !settings.rulesOff.contains(.reconnect)
       case .second: session.heading.version == 1
       case .third:
-        // Release 0.3 may also have appended to a journal that began in format 1.
+        // Release 0.3 may also have appended to an autosave file that an older release started.
         settings.compatibility == nil
           && (session.heading.engine == Self.thirdReleaseEngine
             || session.heading.version < session.lastHeading.version)

@@ -22,9 +22,10 @@ struct SessionReplay: Sendable {
   /// Why a line could not be replayed.
   enum Failure: Error {
     case refused(CommandError)
-    /// A check was saved at step `saved`, but the replay is at a different step.
+    /// The session recorded a hash at step `saved`, but the replay is at a different step.
     case wrongStep(saved: Int)
     case differs(ReplayReport.Difference)
+    /// The session refers to a pause in the lesson, by number, that the scenario does not have.
     case missingStop(Int)
   }
 
@@ -34,13 +35,13 @@ struct SessionReplay: Sendable {
   private(set) var history: History
   private(set) var verifier: ReplayVerifier = ReplayVerifier()
   private(set) var adapter: ReplayAdapter = ReplayAdapter()
-  /// How many lines have been started.
+  /// The number of session lines whose replay has begun.
   private(set) var position: Int = 0
   private var stops: [SessionWriter.Stop] = []
-  /// The command of the present line, while it runs.
+  /// The current line's command while it is running; nil between lines.
   private var operation: ResumableOperation?
 
-  /// Hashing the internal state takes about as long as this many steps.
+  /// The approximate time needed to hash the simulation's state, measured in simulation steps.
   private static let costOfStateHash: Int = 100
 
   init(_ scenario: Scenario, plan: Plan, limit: Int, playedBy node: (any Node.Type)? = nil) {
@@ -57,7 +58,7 @@ struct SessionReplay: Sendable {
   /// The most recently started line; valid only once the replay has begun.
   var line: Session.Line { lines[position - 1] }
 
-  /// The stops of the scenario that were reached on a branch that still exists.
+  /// The lesson's pauses that the session has reached, omitting those on deleted timeline branches.
   var reachedStops: [ReachedStop] {
     stops.compactMap { stop in
       history.branches.firstIndex { $0.id == stop.cursor.branch }.map {
@@ -68,7 +69,8 @@ struct SessionReplay: Sendable {
 
   private var isTolerant: Bool { line.number > plan.toleratesDifferencesAfterLine }
 
-  /// Continues the present line or starts the next, for at most `steps` steps, and subtracts them.
+  /// Replays the current line, or starts the next one, for at most `remainingSteps` steps, and
+  /// deducts the steps used.
   mutating func advance(for steps: inout Int) throws(Failure) {
     if operation == nil {
       position += 1
